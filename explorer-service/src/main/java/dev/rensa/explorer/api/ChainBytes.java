@@ -21,9 +21,9 @@ import java.util.Optional;
 class ChainBytes {
 
     private final ChainQueries queries;
-    private final NodeQuestions nodes;
+    private final NodeQueries nodes;
 
-    ChainBytes(ChainQueries queries, NodeQuestions nodes) {
+    ChainBytes(ChainQueries queries, NodeQueries nodes) {
         this.queries = queries;
         this.nodes = nodes;
     }

@@ -40,9 +40,9 @@ public class ChainReader {
     private final ChainQueries queries;
     private final ChainIndexer indexer;
     private final TreeKeeper tree;
-    private final NodeQuestions nodes;
+    private final NodeQueries nodes;
 
-    ChainReader(ChainQueries queries, ChainIndexer indexer, TreeKeeper tree, NodeQuestions nodes) {
+    ChainReader(ChainQueries queries, ChainIndexer indexer, TreeKeeper tree, NodeQueries nodes) {
         this.queries = queries;
         this.indexer = indexer;
         this.tree = tree;

@@ -63,8 +63,8 @@ public class EventsResource {
                                                 ReorganisationInfo.class,
                                                 AgreementInfo.class,
                                                 LiveNetwork.NodeEvent.class,
-                                                LiveTravel.ArrivalEvent.class,
-                                                LiveTravel.TransactionEvent.class,
+                                                PropagationEvents.ArrivalEvent.class,
+                                                PropagationEvents.TransactionEvent.class,
                                                 LiveEvents.Gap.class
                                             })))
     @ResponseHeader(name = "X-Accel-Buffering", value = "no")

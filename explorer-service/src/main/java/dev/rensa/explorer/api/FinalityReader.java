@@ -23,14 +23,14 @@ public class FinalityReader {
     /** Blocks whose votes are remembered: a page that is open asks again with every new block. */
     private static final int REMEMBERED = 1_000;
 
-    private final NodeQuestions nodes;
+    private final NodeQueries nodes;
     private final NodeNames names;
     private final ChainReader chain;
     private final TreeKeeper tree;
     private final HistoryStore history;
     private final Map<BlockHash, FinalityView> remembered = new LinkedHashMap<>();
 
-    FinalityReader(NodeQuestions nodes, NodeNames names, ChainReader chain, TreeKeeper tree, HistoryStore history) {
+    FinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeKeeper tree, HistoryStore history) {
         this.nodes = nodes;
         this.names = names;
         this.chain = chain;

@@ -1,8 +1,8 @@
 package dev.rensa.explorer.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.history.Told;
 import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
@@ -180,7 +180,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
                         report.head().height(),
                         report.head().hash().toHex()))
                 .toList();
-        recorder.told(Told.KEYFRAME, events.text(new Keyframe(now, AgreementInfo.of(agreement))));
+        recorder.told(PublishedEvent.KEYFRAME, events.text(new Keyframe(now, AgreementInfo.of(agreement))));
     }
 
     private void tellHead(String node, long height, String hash, long millis) {

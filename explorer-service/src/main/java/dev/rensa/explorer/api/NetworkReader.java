@@ -35,7 +35,7 @@ public class NetworkReader {
     private final TreeKeeper tree;
     private final ChainIndexer indexer;
     private final ChainQueries queries;
-    private final NodeQuestions questions;
+    private final NodeQueries questions;
     private final String version;
     private final long startedAtMillis = System.currentTimeMillis();
 
@@ -45,7 +45,7 @@ public class NetworkReader {
             TreeKeeper tree,
             ChainIndexer indexer,
             ChainQueries queries,
-            NodeQuestions questions,
+            NodeQueries questions,
             @ConfigProperty(name = "quarkus.application.version") String version) {
         this.directory = directory;
         this.watch = watch;
@@ -116,7 +116,7 @@ public class NetworkReader {
 
     /** What waits to be mined. */
     public MempoolInfo mempool() {
-        NodeQuestions.Answer<MempoolPage> answer = questions
+        NodeQueries.Answer<MempoolPage> answer = questions
                 .mempool()
                 .orElseThrow(() -> ProblemException.unavailable(
                         "no-node-answers", "A mempool is a node's, and no node can be reached; /api/nodes says why."));

@@ -21,9 +21,9 @@ public class PassportReader {
 
     private final PassportBook book;
     private final HistoryStore history;
-    private final NodeQuestions nodes;
+    private final NodeQueries nodes;
 
-    PassportReader(PassportBook book, HistoryStore history, NodeQuestions nodes) {
+    PassportReader(PassportBook book, HistoryStore history, NodeQueries nodes) {
         this.book = book;
         this.history = history;
         this.nodes = nodes;

@@ -3,7 +3,7 @@ package dev.rensa.explorer.api;
 import dev.rensa.explorer.api.ArrivalsInfo.Arrival;
 import dev.rensa.explorer.api.ReplayInfo.ReplayEvent;
 import dev.rensa.explorer.history.HistoryStore;
-import dev.rensa.explorer.history.Told;
+import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
@@ -93,8 +93,8 @@ public class ReplayResource {
                     "out-of-range", "from is 0 to `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
         }
         BlockHash network = chain.cursor().network();
-        Optional<Told> start = after == null ? history.keyframe(network, begin) : Optional.empty();
-        long time = start.map(Told::timeMillis).orElse(begin);
+        Optional<PublishedEvent> start = after == null ? history.keyframe(network, begin) : Optional.empty();
+        long time = start.map(PublishedEvent::timeMillis).orElse(begin);
         long number = 0;
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
@@ -105,7 +105,7 @@ public class ReplayResource {
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));
         }
-        List<Told> told = history.told(network, time, end, number, most);
+        List<PublishedEvent> told = history.told(network, time, end, number, most);
         String next = told.size() < most
                 ? null
                 : told.getLast().timeMillis() + "-" + told.getLast().number();
@@ -118,7 +118,7 @@ public class ReplayResource {
                 next);
     }
 
-    private static ReplayEvent event(Told told) {
+    private static ReplayEvent event(PublishedEvent told) {
         return new ReplayEvent(told.timeMillis(), told.name(), told.json());
     }
 

@@ -26,10 +26,10 @@ public class WaitingResource {
     /** Newest transactions that are told, as Esplora has it. */
     private static final int RECENT = 10;
 
-    private final NodeQuestions nodes;
+    private final NodeQueries nodes;
     private final ChainReader chain;
 
-    WaitingResource(NodeQuestions nodes, ChainReader chain) {
+    WaitingResource(NodeQueries nodes, ChainReader chain) {
         this.nodes = nodes;
         this.chain = chain;
     }

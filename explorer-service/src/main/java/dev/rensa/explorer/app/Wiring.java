@@ -5,7 +5,7 @@ import dev.rensa.explorer.api.AdminSettings;
 import dev.rensa.explorer.api.Labels;
 import dev.rensa.explorer.api.LiveEvents;
 import dev.rensa.explorer.api.LiveNetwork;
-import dev.rensa.explorer.api.LiveTravel;
+import dev.rensa.explorer.api.PropagationEvents;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.index.AccountHistory;
@@ -188,8 +188,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    LiveTravel liveTravel(LiveEvents events) {
-        return new LiveTravel(events);
+    PropagationEvents liveTravel(LiveEvents events) {
+        return new PropagationEvents(events);
     }
 
     @Produces
@@ -309,7 +309,7 @@ class Wiring {
             PassportBook passports,
             LinkBook links,
             ValidatorBook validators,
-            LiveTravel travel,
+            PropagationEvents travel,
             LiveNetwork live,
             HttpClient http,
             ObjectMapper json,

@@ -25,7 +25,7 @@ public interface HistoryStore {
      * @param term the {@link #term} for which the notes were chosen
      * @return whether it was kept; not if another explorer writes now, or may have written since that term began
      */
-    boolean keep(Notes notes, Bounds bounds, long term);
+    boolean keep(HistoryBatch notes, Bounds bounds, long term);
 
     /**
      * Forgets what is beyond the bounds, a batch of each kind.
@@ -41,7 +41,7 @@ public interface HistoryStore {
     Optional<Long> oldestMillis(BlockHash network);
 
     /** Where every node stood, as it was noted last at a time or before it. */
-    Optional<Told> keyframe(BlockHash network, long atMillis);
+    Optional<PublishedEvent> keyframe(BlockHash network, long atMillis);
 
     /**
      * Events in the order of their telling.
@@ -50,7 +50,7 @@ public interface HistoryStore {
      * @param toMillis and earlier
      * @param after number of the last one of the page before, for its time; 0 for the first page
      */
-    List<Told> told(BlockHash network, long fromMillis, long toMillis, long after, int limit);
+    List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit);
 
     /** Blocks between two heights, both included, highest first, with their arrivals. */
     List<TreeBlock> blocks(BlockHash network, long lowest, long highest, int limit);

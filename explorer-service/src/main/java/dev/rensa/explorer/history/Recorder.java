@@ -52,7 +52,7 @@ public final class Recorder {
     private final Limits limits;
 
     /** Guarded by itself. */
-    private final Deque<Told> events = new ArrayDeque<>();
+    private final Deque<PublishedEvent> events = new ArrayDeque<>();
 
     /** Blocks of which something is not kept yet; guarded by {@link #events}. */
     private final Set<BlockHash> blocks = new LinkedHashSet<>();
@@ -61,7 +61,7 @@ public final class Recorder {
     private OptionalLong wrote = OptionalLong.empty();
 
     /** Notes that the store failed to keep, or to say that it had; touched by the writing thread alone. */
-    private @Nullable Notes unsure;
+    private @Nullable HistoryBatch unsure;
 
     private @Nullable BlockHash collectedFor;
 
@@ -94,7 +94,7 @@ public final class Recorder {
         long now = clock.getAsLong();
         synchronized (events) {
             if (events.size() < MAX_WAITING) {
-                events.addLast(new Told(0, now, name, json));
+                events.addLast(new PublishedEvent(0, now, name, json));
             }
         }
     }
@@ -139,15 +139,15 @@ public final class Recorder {
             wrote = term;
         }
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            Notes again = unsure;
-            Notes notes = again != null ? again : take(now, round < roundsWithStamps ? MAX_WRITE : 0);
+            HistoryBatch again = unsure;
+            HistoryBatch notes = again != null ? again : take(now, round < roundsWithStamps ? MAX_WRITE : 0);
             if (notes.isEmpty() || !keep(notes, term.getAsLong()) || (again == null && !isFull(notes))) {
                 return;
             }
         }
     }
 
-    private static boolean isFull(Notes notes) {
+    private static boolean isFull(HistoryBatch notes) {
         return notes.events().size() == MAX_WRITE || notes.stampCount() == MAX_WRITE;
     }
 
@@ -167,7 +167,7 @@ public final class Recorder {
         return new Bounds(clock.getAsLong() - limits.millis(), limits.rows());
     }
 
-    private Notes take(BlockHash now, int mostStamps) {
+    private HistoryBatch take(BlockHash now, int mostStamps) {
         TreeSnapshot snapshot = tree.get();
         Map<TransactionId, List<Stamp>> stamps = new LinkedHashMap<>();
         passports
@@ -179,7 +179,7 @@ public final class Recorder {
                     .flatMap(hash -> snapshot.block(hash).stream())
                     .toList();
             blocks.clear();
-            return new Notes(
+            return new HistoryBatch(
                     UUID.randomUUID().toString(),
                     now,
                     clock.getAsLong(),
@@ -190,7 +190,7 @@ public final class Recorder {
     }
 
     /** What is not kept waits on. A store that fails may have kept it and only not said so: it is asked for the same again. */
-    private boolean keep(Notes notes, long term) {
+    private boolean keep(HistoryBatch notes, long term) {
         unsure = notes;
         boolean kept = store.keep(notes, bounds(), term);
         if (!kept) {
@@ -217,7 +217,7 @@ public final class Recorder {
 
     /** Takes notes back that were not kept, or that another explorer's writing has made void; events and stamps wait still. */
     private void seeAgain() {
-        Notes notes = unsure;
+        HistoryBatch notes = unsure;
         unsure = null;
         if (notes != null) {
             synchronized (events) {
@@ -230,15 +230,15 @@ public final class Recorder {
     private void dropKept(BlockHash now) {
         long newest = store.newestMillis(now);
         Map<String, String> said = new HashMap<>();
-        for (Told kept : store.told(now, newest - OVERLAP_MILLIS, newest, 0, MAX_WAITING)) {
-            Saying saying = Saying.of(kept);
+        for (PublishedEvent kept : store.told(now, newest - OVERLAP_MILLIS, newest, 0, MAX_WAITING)) {
+            EventKey saying = EventKey.of(kept);
             said.put(saying.subject(), saying.what());
         }
         dropKeptStamps(newest - OVERLAP_MILLIS);
         dropBefore(newest + 1);
         synchronized (events) {
             events.removeIf(event -> {
-                Saying saying = Saying.of(event);
+                EventKey saying = EventKey.of(event);
                 boolean again = saying.what().equals(said.get(saying.subject()));
                 if (!again) {
                     said.remove(saying.subject());

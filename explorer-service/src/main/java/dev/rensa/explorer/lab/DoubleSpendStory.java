@@ -167,7 +167,7 @@ final class DoubleSpendStory {
     private Outcome take(Step taken, Facts before) {
         try {
             return new Outcome(steps.take(taken, before), null);
-        } catch (StoryTroubleException e) {
+        } catch (StoryFailedException e) {
             return new Outcome(before, String.valueOf(e.getMessage()));
         } catch (NodeTroubleException e) {
             return new Outcome(before, "A node did not answer: " + e.getMessage());

@@ -44,7 +44,7 @@ final class Stage {
     }
 
     /** Lets miners rest that run, and those rest on that do already. */
-    void restMiners() throws StoryTroubleException, NodeTroubleException {
+    void restMiners() throws StoryFailedException, NodeTroubleException {
         List<NodeView> running = new ArrayList<>();
         for (NodeView node : plan.everybody()) {
             if (client(node).status().mining().running()) {
@@ -61,18 +61,18 @@ final class Stage {
         return List.copyOf(resting.values());
     }
 
-    void cut() throws StoryTroubleException {
+    void cut() throws StoryFailedException {
         require("did not cut its links", orders.split(plan.honest(), plan.attackers(), STANDS_SECONDS));
     }
 
-    void heal() throws StoryTroubleException {
+    void heal() throws StoryFailedException {
         require("did not heal its links", orders.heal());
     }
 
-    private static void require(String otherwise, Collection<OrderReport> reports) throws StoryTroubleException {
+    private static void require(String otherwise, Collection<OrderReport> reports) throws StoryFailedException {
         Optional<String> failed = failure(otherwise, reports);
         if (failed.isPresent()) {
-            throw new StoryTroubleException(failed.get());
+            throw new StoryFailedException(failed.get());
         }
     }
 

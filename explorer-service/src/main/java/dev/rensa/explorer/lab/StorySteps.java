@@ -53,7 +53,7 @@ final class StorySteps {
 
     /** Takes a step; returns what is known behind it. */
     Facts take(DoubleSpendStory.Step step, Facts facts)
-            throws StoryTroubleException, NodeTroubleException, NodeRefusalException, InterruptedException {
+            throws StoryFailedException, NodeTroubleException, NodeRefusalException, InterruptedException {
         if (step == DoubleSpendStory.Step.HEAL) {
             return heal(facts);
         }
@@ -71,19 +71,19 @@ final class StorySteps {
     }
 
     private Facts fund(Facts facts)
-            throws StoryTroubleException, NodeTroubleException, NodeRefusalException, InterruptedException {
+            throws StoryFailedException, NodeTroubleException, NodeRefusalException, InterruptedException {
         for (int i = 0; i < FUNDING_TRIES; i++) {
             MinedBlockView block = mineOne();
             long amount = accounts.amountAt(block.height());
             if (amount <= 0) {
-                throw new StoryTroubleException(
+                throw new StoryFailedException(
                         "On this network a block pays nothing any more, so there are no coins to spend twice.");
             }
             if (becomesEverybodys(block)) {
                 return facts.funded(accounts, amount, block.height());
             }
         }
-        throw new StoryTroubleException("The nodes did not agree on the block that pays the attacker: are all of them"
+        throw new StoryFailedException("The nodes did not agree on the block that pays the attacker: are all of them"
                 + " connected, and does a miner run that this lab does not know?");
     }
 
@@ -121,13 +121,13 @@ final class StorySteps {
         return facts.paid(payment.id().toHex(), doubleSpend.id().toHex());
     }
 
-    private Facts mine(Facts facts) throws StoryTroubleException, NodeTroubleException {
+    private Facts mine(Facts facts) throws StoryFailedException, NodeTroubleException {
         Map<NodeView, LabOrders.Order> both = new LinkedHashMap<>();
         both.put(plan.honest().getFirst(), it -> it.mine(new MineRequest(null, plan.confirmations())));
         both.put(plan.attackers().getFirst(), it -> it.mine(new MineRequest(null, plan.attackerBlocks())));
         for (OrderReport report : orders.give(both)) {
             if (!report.done()) {
-                throw new StoryTroubleException("Node " + report.name() + " did not mine: " + report.detail());
+                throw new StoryFailedException("Node " + report.name() + " did not mine: " + report.detail());
             }
         }
         return facts.seen(transaction(plan.honest().getFirst(), String.valueOf(facts.payment()))
@@ -135,17 +135,17 @@ final class StorySteps {
                 .orElse(0L));
     }
 
-    private Facts heal(Facts facts) throws StoryTroubleException, NodeTroubleException, InterruptedException {
+    private Facts heal(Facts facts) throws StoryFailedException, NodeTroubleException, InterruptedException {
         stage.heal();
         if (!eventually(AGREEING, () -> tips().size() == 1)) {
-            throw new StoryTroubleException(
+            throw new StoryFailedException(
                     "The links are healed, but the nodes did not agree within " + AGREEING.toSeconds() + " s.");
         }
         NodeView anybody = plan.honest().getFirst();
         boolean paid = isMined(anybody, String.valueOf(facts.payment()));
         boolean stolen = isMined(anybody, String.valueOf(facts.doubleSpend()));
         if (paid == stolen) {
-            throw new StoryTroubleException(
+            throw new StoryFailedException(
                     "The ledger holds " + (paid ? "both" : "neither") + " of the two transfers.");
         }
         return facts.ended(paid ? "payment" : "double-spend", tips().iterator().next());

@@ -46,7 +46,7 @@ public final class ValidatorBook implements ObservationListener {
             byNode.clear();
         }
         try {
-            byNode.put(key, new Told(millis, client.validators().filter(Soundness::isSound)));
+            byNode.put(key, new Told(millis, client.validators().filter(ValidatorReportCheck::isSound)));
         } catch (NodeTroubleException e) {
             // Its next status says whether it still answers.
             byNode.put(key, new Told(millis, told == null ? Optional.empty() : told.view()));

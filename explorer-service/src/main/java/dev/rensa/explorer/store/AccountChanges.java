@@ -89,8 +89,8 @@ final class AccountChanges {
 
     /** Adds to a sum that is kept in two halves; see the schema. */
     private static void add(long[] account, int high, long amount) {
-        account[high] += Halves.high(amount);
-        account[high + 1] += Halves.low(amount);
+        account[high] += WideSum.high(amount);
+        account[high + 1] += WideSum.low(amount);
     }
 
     void add(Connection connection) throws SQLException {

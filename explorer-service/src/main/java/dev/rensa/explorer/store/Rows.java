@@ -70,7 +70,7 @@ final class Rows {
     }
 
     private static BigInteger sum(ResultSet row, String name) throws SQLException {
-        return Halves.join(row.getLong(name + "_high"), row.getLong(name + "_low"));
+        return WideSum.join(row.getLong(name + "_high"), row.getLong(name + "_low"));
     }
 
     /** The first eight bytes as a signed number that orders as the unsigned bytes do. */

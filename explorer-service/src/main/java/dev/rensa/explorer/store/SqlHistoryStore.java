@@ -1,9 +1,9 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.explorer.history.Bounds;
+import dev.rensa.explorer.history.HistoryBatch;
 import dev.rensa.explorer.history.HistoryStore;
-import dev.rensa.explorer.history.Notes;
-import dev.rensa.explorer.history.Told;
+import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.passport.Stamp;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -87,7 +87,7 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     @Override
-    public boolean keep(Notes notes, Bounds bounds, long term) {
+    public boolean keep(HistoryBatch notes, Bounds bounds, long term) {
         return database.write(connection -> {
             if (!lease.renew(connection, term)) {
                 return false;
@@ -105,7 +105,7 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     /** Whether these are not the notes that were kept last; they are those now. */
-    private static boolean isNew(Connection connection, Notes notes) throws SQLException {
+    private static boolean isNew(Connection connection, HistoryBatch notes) throws SQLException {
         try (PreparedStatement name = connection.prepareStatement(NAME_NOTES)) {
             name.setString(1, notes.id());
             return name.executeUpdate() == 1;
@@ -117,11 +117,11 @@ public final class SqlHistoryStore implements HistoryStore {
                 .getFirst();
     }
 
-    private static void keepEvents(Connection connection, Notes notes) throws SQLException {
+    private static void keepEvents(Connection connection, HistoryBatch notes) throws SQLException {
         long number = lastNumber(connection, "told");
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO told (number, network, time_millis, name, json) VALUES (?, ?, ?, ?, ?)")) {
-            for (Told event : notes.events()) {
+            for (PublishedEvent event : notes.events()) {
                 insert.setLong(1, ++number);
                 insert.setBytes(2, notes.network().toBytes());
                 insert.setLong(3, event.timeMillis());
@@ -133,7 +133,7 @@ public final class SqlHistoryStore implements HistoryStore {
         }
     }
 
-    private static void keepBlocks(Connection connection, Notes notes) throws SQLException {
+    private static void keepBlocks(Connection connection, HistoryBatch notes) throws SQLException {
         long number = lastNumber(connection, "seen_block");
         List<TreeBlock> unknown = new ArrayList<>();
         for (TreeBlock block : notes.blocks()) {
@@ -172,7 +172,7 @@ public final class SqlHistoryStore implements HistoryStore {
         }
     }
 
-    private static void keepStamps(Connection connection, Notes notes) throws SQLException {
+    private static void keepStamps(Connection connection, HistoryBatch notes) throws SQLException {
         long number = lastNumber(connection, "passport_page");
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO passport_page (number, id_order, id, time_millis, stamps) VALUES (?, ?, ?, ?, ?)")) {
@@ -230,19 +230,19 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     @Override
-    public Optional<Told> keyframe(BlockHash network, long atMillis) {
+    public Optional<PublishedEvent> keyframe(BlockHash network, long atMillis) {
         return database.queryOne(
                 KEYFRAME,
                 statement -> {
                     statement.setBytes(1, network.toBytes());
                     statement.setLong(2, atMillis);
-                    statement.setString(3, Told.KEYFRAME);
+                    statement.setString(3, PublishedEvent.KEYFRAME);
                 },
                 SqlHistoryStore::told);
     }
 
     @Override
-    public List<Told> told(BlockHash network, long fromMillis, long toMillis, long after, int limit) {
+    public List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit) {
         return database.query(
                 TOLD,
                 statement -> {
@@ -251,14 +251,14 @@ public final class SqlHistoryStore implements HistoryStore {
                     statement.setLong(3, toMillis);
                     statement.setLong(4, fromMillis);
                     statement.setLong(5, after);
-                    statement.setString(6, Told.KEYFRAME);
+                    statement.setString(6, PublishedEvent.KEYFRAME);
                     statement.setInt(7, limit);
                 },
                 SqlHistoryStore::told);
     }
 
-    private static Told told(ResultSet row) throws SQLException {
-        return new Told(
+    private static PublishedEvent told(ResultSet row) throws SQLException {
+        return new PublishedEvent(
                 row.getLong("number"), row.getLong("time_millis"), row.getString("name"), row.getString("json"));
     }
 

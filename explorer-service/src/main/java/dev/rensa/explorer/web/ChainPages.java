@@ -33,7 +33,7 @@ public class ChainPages {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
-    private final PageDesk desk;
+    private final PageRenderer desk;
     private final ChainReader chain;
     private final AccountReader accounts;
     private final PassportReader passports;
@@ -41,7 +41,7 @@ public class ChainPages {
     private final FinalityReader finality;
 
     ChainPages(
-            PageDesk desk,
+            PageRenderer desk,
             ChainReader chain,
             AccountReader accounts,
             PassportReader passports,
@@ -123,7 +123,7 @@ public class ChainPages {
         try {
             SearchInfo found = search.search(query);
             if (found.results().size() == 1) {
-                return PageDesk.lead(found.results().getFirst().path()).build();
+                return PageRenderer.lead(found.results().getFirst().path()).build();
             }
             return desk.page(request, "", _ -> Pages.search(found, reader.ages()));
         } catch (ProblemException e) {

@@ -18,13 +18,13 @@ import jakarta.ws.rs.core.Response;
 @Produces(MediaType.TEXT_HTML)
 public class LabPages {
 
-    private final PageDesk desk;
+    private final PageRenderer desk;
     private final LabReader lab;
     private final StoryBook stories;
     private final NetworkReader network;
     private final ValidatorsReader validators;
 
-    LabPages(PageDesk desk, LabReader lab, StoryBook stories, NetworkReader network, ValidatorsReader validators) {
+    LabPages(PageRenderer desk, LabReader lab, StoryBook stories, NetworkReader network, ValidatorsReader validators) {
         this.desk = desk;
         this.lab = lab;
         this.stories = stories;

@@ -38,7 +38,7 @@ public class NetworkPages {
 
     private static final int REORGANISATIONS_PAGE = 25;
 
-    private final PageDesk desk;
+    private final PageRenderer desk;
     private final ChainReader chain;
     private final NetworkReader network;
     private final Statistics statistics;
@@ -47,7 +47,7 @@ public class NetworkPages {
     private final FinalityReader finality;
 
     NetworkPages(
-            PageDesk desk,
+            PageRenderer desk,
             ChainReader chain,
             NetworkReader network,
             Statistics statistics,
@@ -110,7 +110,7 @@ public class NetworkPages {
     public Response miners(
             @Context HttpServerRequest request, @QueryParam("blocks") @DefaultValue("1000") String blocks) {
         if (chain.genesis().flatMap(Genesis::quorum).isPresent()) {
-            return PageDesk.lead("/validators").build();
+            return PageRenderer.lead("/validators").build();
         }
         return desk.page(
                 request,

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Refuses a page's address whose parameters mean nothing, with a page that names the parameter. */
 public final class PageQuery {
 
-    private final PageDesk desk;
+    private final PageRenderer desk;
 
-    PageQuery(PageDesk desk) {
+    PageQuery(PageRenderer desk) {
         this.desk = desk;
     }
 

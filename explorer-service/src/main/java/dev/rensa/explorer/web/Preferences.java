@@ -27,13 +27,13 @@ public class Preferences {
             @QueryParam("lang") @Nullable String lang,
             @QueryParam("theme") @Nullable String theme,
             @QueryParam("to") @Nullable String to) {
-        Response.ResponseBuilder answer = PageDesk.lead(own(to));
+        Response.ResponseBuilder answer = PageRenderer.lead(own(to));
         Locale language = Reader.language(lang);
         if (language != null) {
-            answer.cookie(PageDesk.remember(Reader.LANGUAGE_COOKIE, language.getLanguage()));
+            answer.cookie(PageRenderer.remember(Reader.LANGUAGE_COOKIE, language.getLanguage()));
         }
         if (theme != null) {
-            answer.cookie(PageDesk.remember(Reader.THEME_COOKIE, theme));
+            answer.cookie(PageRenderer.remember(Reader.THEME_COOKIE, theme));
         }
         return answer.build();
     }

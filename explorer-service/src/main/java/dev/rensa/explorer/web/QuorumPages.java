@@ -15,11 +15,11 @@ import jakarta.ws.rs.core.Response;
 @Produces(MediaType.TEXT_HTML)
 public class QuorumPages {
 
-    private final PageDesk desk;
+    private final PageRenderer desk;
     private final ValidatorsReader validators;
     private final NetworkReader network;
 
-    QuorumPages(PageDesk desk, ValidatorsReader validators, NetworkReader network) {
+    QuorumPages(PageRenderer desk, ValidatorsReader validators, NetworkReader network) {
         this.desk = desk;
         this.validators = validators;
         this.network = network;

@@ -8,8 +8,8 @@ import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.history.HistoryStore;
+import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.history.Told;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.passport.PassportBook;
@@ -96,7 +96,8 @@ class LiveNetworkTest {
         live.keyframe(watch.tree().agreement());
         recorder.write();
 
-        Told keyframe = store.keyframe(TestNetwork.HASH, Long.MAX_VALUE).orElseThrow();
+        PublishedEvent keyframe =
+                store.keyframe(TestNetwork.HASH, Long.MAX_VALUE).orElseThrow();
         assertThat(keyframe.json()).contains(node.chain().tip().hash().toHex(), "\"height\":2", "\"agreement\":{");
     }
 
@@ -108,7 +109,7 @@ class LiveNetworkTest {
         recorder.write();
         return store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 100).stream()
                 .filter(event -> event.name().equals(name))
-                .map(Told::json)
+                .map(PublishedEvent::json)
                 .toList();
     }
 

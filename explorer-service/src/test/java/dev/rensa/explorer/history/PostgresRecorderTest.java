@@ -154,11 +154,11 @@ class PostgresRecorderTest extends RecorderTest {
         nanos.addAndGet(LEASE.toNanos());
         assertThat(own.mayWrite()).isTrue();
 
-        Notes notes = new Notes(
+        HistoryBatch notes = new HistoryBatch(
                 "notes",
                 TestNetwork.HASH,
                 clock.get(),
-                List.of(new Told(0, clock.get(), "meanwhile", "{}")),
+                List.of(new PublishedEvent(0, clock.get(), "meanwhile", "{}")),
                 List.of(),
                 Map.of());
 
@@ -181,7 +181,8 @@ class PostgresRecorderTest extends RecorderTest {
         });
         Thread.ofPlatform().daemon().start(looks);
         for (int i = 0; i < ROUNDS; i++) {
-            Notes notes = new Notes("notes-" + i, TestNetwork.HASH, clock.get(), List.of(), List.of(), Map.of());
+            HistoryBatch notes =
+                    new HistoryBatch("notes-" + i, TestNetwork.HASH, clock.get(), List.of(), List.of(), Map.of());
             assertThat(own.keep(notes, new Bounds(0, 10), term)).isTrue();
         }
 

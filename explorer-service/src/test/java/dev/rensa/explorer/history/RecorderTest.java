@@ -65,14 +65,14 @@ class RecorderTest {
             recorder.told("block", "{\"i\":" + i + "}");
             clock.addAndGet(i % 2);
         }
-        recorder.told(Told.KEYFRAME, "{}");
+        recorder.told(PublishedEvent.KEYFRAME, "{}");
         recorder.write();
 
-        List<Told> first = store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 3);
-        Told last = first.getLast();
-        List<Told> rest = store.told(TestNetwork.HASH, last.timeMillis(), Long.MAX_VALUE, last.number(), 10);
-        assertThat(first.stream().map(Told::json)).containsExactly("{\"i\":1}", "{\"i\":2}", "{\"i\":3}");
-        assertThat(rest.stream().map(Told::json)).containsExactly("{\"i\":4}", "{\"i\":5}");
+        List<PublishedEvent> first = store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 3);
+        PublishedEvent last = first.getLast();
+        List<PublishedEvent> rest = store.told(TestNetwork.HASH, last.timeMillis(), Long.MAX_VALUE, last.number(), 10);
+        assertThat(first.stream().map(PublishedEvent::json)).containsExactly("{\"i\":1}", "{\"i\":2}", "{\"i\":3}");
+        assertThat(rest.stream().map(PublishedEvent::json)).containsExactly("{\"i\":4}", "{\"i\":5}");
         assertThat(store.told(TestNetwork.HASH, HOUR, HOUR, 0, 10)).hasSize(1);
         assertThat(store.keyframe(TestNetwork.HASH, clock.get())).isPresent();
         assertThat(store.keyframe(TestNetwork.HASH, HOUR)).isEmpty();
@@ -242,7 +242,7 @@ class RecorderTest {
 
     List<String> names() {
         return store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 10).stream()
-                .map(Told::name)
+                .map(PublishedEvent::name)
                 .toList();
     }
 

@@ -28,7 +28,7 @@ public final class Demo {
     private static boolean play(Path script, Path settingsFile, PrintStream out) {
         NetworkSettings settings = NetworkSettings.read(settingsFile);
         RensaScript rensa = RensaScript.at(script);
-        Narrator narrator = new Narrator(out);
+        StoryPrinter narrator = new StoryPrinter(out);
         try {
             Stage stage = new Stage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, narrator);
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {

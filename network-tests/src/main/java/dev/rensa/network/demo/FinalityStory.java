@@ -1,8 +1,8 @@
 package dev.rensa.network.demo;
 
-import static dev.rensa.network.demo.Narrator.await;
-import static dev.rensa.network.demo.Narrator.check;
-import static dev.rensa.network.demo.Narrator.inSeconds;
+import static dev.rensa.network.demo.StoryPrinter.await;
+import static dev.rensa.network.demo.StoryPrinter.check;
+import static dev.rensa.network.demo.StoryPrinter.inSeconds;
 
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.client.WalletClient.WalletAccount;
@@ -21,7 +21,7 @@ final class FinalityStory {
     private static final Amount HALF_A_COIN = Amount.ofCoins("0.5");
 
     private final Stage stage;
-    private final Narrator narrator;
+    private final StoryPrinter narrator;
 
     /** Filled by the first steps, for the later ones. */
     private WalletAccount a = WalletAccount.NONE;

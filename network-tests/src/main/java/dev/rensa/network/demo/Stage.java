@@ -1,8 +1,8 @@
 package dev.rensa.network.demo;
 
-import static dev.rensa.network.demo.Narrator.await;
-import static dev.rensa.network.demo.Narrator.check;
-import static dev.rensa.network.demo.Narrator.inSeconds;
+import static dev.rensa.network.demo.StoryPrinter.await;
+import static dev.rensa.network.demo.StoryPrinter.check;
+import static dev.rensa.network.demo.StoryPrinter.inSeconds;
 
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.client.UnansweredException;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network that a story plays on, and what every story does with it. */
-record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, Narrator narrator) {
+record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter narrator) {
 
     /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
     static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);

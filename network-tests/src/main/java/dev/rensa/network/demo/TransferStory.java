@@ -1,8 +1,8 @@
 package dev.rensa.network.demo;
 
-import static dev.rensa.network.demo.Narrator.await;
-import static dev.rensa.network.demo.Narrator.check;
-import static dev.rensa.network.demo.Narrator.inSeconds;
+import static dev.rensa.network.demo.StoryPrinter.await;
+import static dev.rensa.network.demo.StoryPrinter.check;
+import static dev.rensa.network.demo.StoryPrinter.inSeconds;
 
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.client.RefusedException;
@@ -32,7 +32,7 @@ final class TransferStory {
 
     private final Stage stage;
     private final List<NodeClient> nodes;
-    private final Narrator narrator;
+    private final StoryPrinter narrator;
 
     private final List<NodeClient> minersAtRest = new ArrayList<>();
 

@@ -45,7 +45,7 @@ class AnswerBudget {
     /** Before anybody works for the answer. */
     private static final int BEFORE_ALL_OTHERS = -9_998;
 
-    private final DearAnswers answers = new DearAnswers(AT_ONCE, WAITING);
+    private final LargeResponseLimit answers = new LargeResponseLimit(AT_ONCE, WAITING);
 
     void register(@Observes Router router) {
         router.route().order(BEFORE_ALL_OTHERS).handler(this::admit);
@@ -78,7 +78,7 @@ class AnswerBudget {
     private final class Turn {
         private final RoutingContext routing;
         private final Context loop;
-        private DearAnswers.@Nullable Ticket ticket;
+        private LargeResponseLimit.@Nullable Ticket ticket;
         private long waitTimer = -1;
         private boolean begun;
         private boolean ended;
@@ -88,7 +88,7 @@ class AnswerBudget {
             this.loop = loop;
         }
 
-        void takes(DearAnswers.Ticket mine) {
+        void takes(LargeResponseLimit.Ticket mine) {
             ticket = mine;
             routing.addEndHandler(_ -> loop.runOnContext(_ -> end(mine)));
             if (mine.isGranted()) {
@@ -104,7 +104,7 @@ class AnswerBudget {
 
         /** Also comes a second time, where it was granted while it was asked for. */
         void begin() {
-            DearAnswers.Ticket mine = ticket;
+            LargeResponseLimit.Ticket mine = ticket;
             if (begun || mine == null) {
                 return;
             }
@@ -118,7 +118,7 @@ class AnswerBudget {
         }
 
         /** The answer is written, or its reader is gone. */
-        private void end(DearAnswers.Ticket mine) {
+        private void end(LargeResponseLimit.Ticket mine) {
             ended = true;
             routing.vertx().cancelTimer(waitTimer);
             if (mine.giveUp() || !begun) {
@@ -135,13 +135,13 @@ class AnswerBudget {
     /** Who takes an answer that is written. Belongs to its connection's event loop. */
     private final class Reader {
         private final ConnectionBase connection;
-        private final DearAnswers.Ticket ticket;
+        private final LargeResponseLimit.Ticket ticket;
         private final Vertx vertx;
         private final MinimumPace pace = BodyMemory.pace(millis());
         private long leftBytes;
         private long takenBytes;
 
-        Reader(ConnectionBase connection, DearAnswers.Ticket ticket, Vertx vertx) {
+        Reader(ConnectionBase connection, LargeResponseLimit.Ticket ticket, Vertx vertx) {
             this.connection = connection;
             this.ticket = ticket;
             this.vertx = vertx;

@@ -2,8 +2,8 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.lab.Lab;
+import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.QuorumNode;
-import dev.rensa.node.quorum.Standing;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -66,7 +66,7 @@ class NodeGauges {
     }
 
     private void watchQuorum(RunningNode node) {
-        Gauge.builder("rensa.quorum.voting", node, it -> count(it, Standing::isVoting))
+        Gauge.builder("rensa.quorum.voting", node, it -> count(it, ConsensusRole::isVoting))
                 .description("1 if this node is a validator that votes")
                 .register(registry);
         Gauge.builder("rensa.quorum.silent", node, it -> count(it, its -> its.isValidator() && !its.isVoting()))
@@ -87,7 +87,7 @@ class NodeGauges {
                 .register(registry);
     }
 
-    private static int count(RunningNode node, Predicate<Standing> condition) {
+    private static int count(RunningNode node, Predicate<ConsensusRole> condition) {
         return node.quorum.map(QuorumNode::standing).filter(condition).isPresent() ? 1 : 0;
     }
 

@@ -78,7 +78,7 @@ final class RunningNode {
     private final BackgroundThread servingStates;
     private final BackgroundThread mempoolDisk;
     private final MempoolFile mempoolFile;
-    private final Surroundings surroundings;
+    private final EnvironmentCheck surroundings;
     private final MempoolRestore restore = new MempoolRestore();
 
     /** Ends when all parts know each other. */
@@ -162,7 +162,7 @@ final class RunningNode {
         this.submissions = new SubmissionQueue(writer, core::submit, core::tryOut);
         this.mempoolDisk = new BackgroundThread("rensa-mempool-file", writer);
         this.mempoolFile = new MempoolFile(config.dataDir(), Genesis.networkId(chain.networkHash()));
-        this.surroundings = new Surroundings(this, config.dataDir());
+        this.surroundings = new EnvironmentCheck(this, config.dataDir());
         wired.complete(true);
     }
 
@@ -181,8 +181,8 @@ final class RunningNode {
 
     /** The consensus by votes as the API shows it. */
     ValidatorControl validators() {
-        return quorum.<ValidatorControl>map(
-                        it -> new ValidatorDesk(facts.nodeKey(), it, consensus.orElseThrow(), chain, transport, writer))
+        return quorum.<ValidatorControl>map(it -> new RunningValidatorControl(
+                        facts.nodeKey(), it, consensus.orElseThrow(), chain, transport, writer))
                 .orElseGet(NoValidators::new);
     }
 
@@ -203,7 +203,7 @@ final class RunningNode {
                 self,
                 new QuorumNode.Time(clock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
                 new SecureRandom(),
-                new ValidatorNews(stream, counters.quorum(), clock));
+                new ValidatorReporter(stream, counters.quorum(), clock));
     }
 
     /** Where the store lies. */

@@ -5,9 +5,9 @@ import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.ChainChange;
 import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.gossip.BlockAnnouncementTimes;
 import dev.rensa.node.gossip.BlockAnnouncer;
 import dev.rensa.node.gossip.CompactBlocks;
-import dev.rensa.node.gossip.Sightings;
 import dev.rensa.node.gossip.TransactionRelay;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Mempool;
@@ -75,7 +75,7 @@ public final class NodeCore implements PeerEvents {
     private final TransactionRelay relay;
     private final CompactBlocks compact;
     private final BlockAnnouncer tips;
-    private final Sightings sightings;
+    private final BlockAnnouncementTimes sightings;
     private final SnapshotServer snapshots;
     private final SnapshotJoin join;
     private final PeerExchange exchange;
@@ -119,7 +119,7 @@ public final class NodeCore implements PeerEvents {
         this.synchroniser =
                 new Synchroniser(chain, clock, timers, pipeline, serving, compact::isComing, listener::branchRefused);
         this.tips = new BlockAnnouncer(chain, relay, random, timers, chain::waitsForStateRoot);
-        this.sightings = new Sightings(listener);
+        this.sightings = new BlockAnnouncementTimes(listener);
         this.snapshots = new SnapshotServer(chain, timers, states);
         this.join = new SnapshotJoin(chain, joinFromSnapshot, clock, timers, states, peerTips(), this::joined);
         this.exchange = new PeerExchange(random, timers, clock, proved);

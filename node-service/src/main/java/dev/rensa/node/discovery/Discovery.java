@@ -225,7 +225,7 @@ public final class Discovery {
 
     private CompletionStage<Void> attempt(
             Iterable<PeerAddress> addresses, int width, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
-        return Lanes.run(
+        return ParallelTasks.run(
                 addresses,
                 width,
                 address -> {

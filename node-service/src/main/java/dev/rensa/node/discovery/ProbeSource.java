@@ -58,7 +58,7 @@ public final class ProbeSource implements CandidateSource, AutoCloseable {
     public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
         Queue<PeerAddress> open = new ConcurrentLinkedQueue<>();
         Iterable<PeerAddress> targets = () -> targets(leaveOut);
-        return Lanes.run(targets, MAX_IN_FLIGHT, this::answers, (address, answered) -> {
+        return ParallelTasks.run(targets, MAX_IN_FLIGHT, this::answers, (address, answered) -> {
                     if (answered) {
                         open.add(address);
                     }

@@ -150,7 +150,7 @@ public final class TransactionRelay {
             return;
         }
         long now = clock.millis();
-        Questions questions = new Questions();
+        ShortIdRequests questions = new ShortIdRequests();
         ids.forEach(id -> {
             peer.announced(id);
             if (!offers.isWaiting(id) && !received.isSettled(id)) {
@@ -175,7 +175,7 @@ public final class TransactionRelay {
     /** A peer does not have what it was asked for. */
     public void gone(PeerLink link, ShortIds ids) {
         long now = clock.millis();
-        Questions questions = new Questions();
+        ShortIdRequests questions = new ShortIdRequests();
         if (peers.containsKey(link.key())) {
             ids.forEach(id -> requests.gone(link.key(), id, now, questions));
             send(questions);
@@ -345,13 +345,13 @@ public final class TransactionRelay {
 
     private void askMore(NodeKey key) {
         if (peers.containsKey(key)) {
-            Questions questions = new Questions();
+            ShortIdRequests questions = new ShortIdRequests();
             requests.askMore(key, clock.millis(), questions);
             send(questions);
         }
     }
 
-    private void send(Questions questions) {
+    private void send(ShortIdRequests questions) {
         questions.forEach((key, ids) -> {
             RelayPeer peer = peers.get(key);
             for (int from = 0; peer != null && from < ids.length; from += MessageLimits.MAX_TRANSACTIONS) {
@@ -377,7 +377,7 @@ public final class TransactionRelay {
     }
 
     private void askAgain() {
-        Questions questions = new Questions();
+        ShortIdRequests questions = new ShortIdRequests();
         requests.askAgain(clock.millis(), questions);
         send(questions);
     }

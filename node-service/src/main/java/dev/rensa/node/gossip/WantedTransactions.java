@@ -66,7 +66,7 @@ final class WantedTransactions {
     }
 
     /** Takes note that a peer has a transaction which is not here, and asks for it if there is room. */
-    void announced(NodeKey peer, long id, long nowMillis, Questions questions) {
+    void announced(NodeKey peer, long id, long nowMillis, ShortIdRequests questions) {
         Announcer announcer = announcer(peer);
         Wanted entry = wanted.get(id);
         if (announcer.wanted >= MAX_WANTED_A_PEER) {
@@ -112,7 +112,7 @@ final class WantedTransactions {
     }
 
     /** The peer does not have it any more: the next one is asked. */
-    void gone(NodeKey peer, long id, long nowMillis, Questions questions) {
+    void gone(NodeKey peer, long id, long nowMillis, ShortIdRequests questions) {
         Announcer announcer = announcer(peer);
         announcer.heard();
         Wanted entry = wanted.get(id);
@@ -123,7 +123,7 @@ final class WantedTransactions {
     }
 
     /** Room was made: asks the peer for what waited for that. */
-    void askMore(NodeKey peer, long nowMillis, Questions questions) {
+    void askMore(NodeKey peer, long nowMillis, ShortIdRequests questions) {
         Announcer announcer = announcer(peer);
         while (!announcer.unasked.isEmpty() && announcer.hasRoom(asked)) {
             Wanted entry = wanted.get(announcer.unasked.poll());
@@ -150,7 +150,7 @@ final class WantedTransactions {
     }
 
     /** Gives up on peers that did not deliver in time, and chooses whom to ask next. */
-    void askAgain(long nowMillis, Questions questions) {
+    void askAgain(long nowMillis, ShortIdRequests questions) {
         List<Wanted> open = new ArrayList<>();
         wanted.forEach(entry -> {
             if (entry.askedOf == null || nowMillis >= entry.deadlineMillis) {
@@ -217,7 +217,7 @@ final class WantedTransactions {
         return announcers.computeIfAbsent(peer, Announcer::new);
     }
 
-    private void askOrForget(Wanted entry, long nowMillis, Questions questions) {
+    private void askOrForget(Wanted entry, long nowMillis, ShortIdRequests questions) {
         if (entry.announcers.isEmpty()) {
             wanted.remove(entry.id);
         } else {
@@ -226,7 +226,7 @@ final class WantedTransactions {
     }
 
     /** Asks the announcer that delivers best among those with room; false if none has any. */
-    private boolean ask(Wanted entry, long nowMillis, Questions questions) {
+    private boolean ask(Wanted entry, long nowMillis, ShortIdRequests questions) {
         Announcer best = null;
         for (Announcer announcer : entry.announcers) {
             if (announcer.hasRoom(asked) && (best == null || announcer.quota > best.quota)) {

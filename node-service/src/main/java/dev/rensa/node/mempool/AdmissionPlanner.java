@@ -79,8 +79,8 @@ final class AdmissionPlanner {
     /** Makes room a sender and in bytes with what is worth less, always a sender's last nonce first. */
     private AdmissionPlan planRoom(Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced) {
         long freed = replaced == null ? 0 : replaced.transaction().size();
-        RoomPlan room =
-                new RoomPlan(transaction, replaced, index.bytes() - freed + transaction.size() - limits.maxBytes());
+        EvictionPlan room =
+                new EvictionPlan(transaction, replaced, index.bytes() - freed + transaction.size() - limits.maxBytes());
         boolean senderFull = replaced == null && queue.size() >= limits.maxPerSender();
         PooledTransaction tooFar = senderFull ? queue.last() : null;
         if (tooFar != null) {

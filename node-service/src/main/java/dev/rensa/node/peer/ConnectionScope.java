@@ -42,7 +42,7 @@ record ConnectionScope(
      *
      * @param binding what is unique to the TLS session, empty without TLS
      */
-    Handshake handshake(PeerConnection link, Purpose purpose, PeerAddress remote, byte[] binding) {
+    Handshake handshake(PeerConnection link, ConnectionPurpose purpose, PeerAddress remote, byte[] binding) {
         byte[] challenge = new byte[Bytes32.LENGTH];
         RANDOM.nextBytes(challenge);
         Hello own = new Hello(
@@ -56,11 +56,13 @@ record ConnectionScope(
                 tip.get());
         return new Handshake(
                 identity,
-                purpose != Purpose.ACCEPTED,
+                purpose != ConnectionPurpose.ACCEPTED,
                 own,
                 binding,
                 hello -> judge(hello, remote),
-                key -> purpose == Purpose.FEELER ? Optional.of(LinkTable.enough()) : links.judgeProven(key, link));
+                key -> purpose == ConnectionPurpose.FEELER
+                        ? Optional.of(LinkTable.enough())
+                        : links.judgeProven(key, link));
     }
 
     PeerInfo infoOf(Hello hello, boolean dialed, PeerAddress remote) {

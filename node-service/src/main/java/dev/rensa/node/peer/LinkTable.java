@@ -182,7 +182,7 @@ final class LinkTable {
             return Optional.empty();
         }
         Optional<PeerConnection> victim =
-                InboundPlaces.givesWay(inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
+                InboundEviction.givesWay(inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
         victim.ifPresent(other -> {
             links.remove(other.key(), other);
             dismiss(other, tooMany());
@@ -190,8 +190,8 @@ final class LinkTable {
         return victim.isPresent() ? Optional.empty() : Optional.of(tooMany());
     }
 
-    private static InboundPlaces.Place<PeerConnection> place(PeerConnection link) {
-        return new InboundPlaces.Place<>(
+    private static InboundEviction.Place<PeerConnection> place(PeerConnection link) {
+        return new InboundEviction.Place<>(
                 link,
                 AddressGroups.of(link.info().remoteAddress().host()),
                 link.ageMillis(),

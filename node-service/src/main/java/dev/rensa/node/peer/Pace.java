@@ -13,7 +13,7 @@ final class Pace {
     static final long LOW_BYTES = 256 << 10;
 
     /** What a peer should take of a longer queue while others wait: the pace at which a long message must come. */
-    static final int MIN_BYTES_PER_SECOND = Inflow.MIN_BYTES_PER_SECOND;
+    static final int MIN_BYTES_PER_SECOND = InboundFrames.MIN_BYTES_PER_SECOND;
 
     private final MinimumPace pace;
 

@@ -33,9 +33,9 @@ final class PeerConnection implements PeerLink {
     private final boolean dialed;
     private final PeerAddress remoteAddress;
     private final Handshake handshake;
-    private final Inflow inflow;
+    private final InboundFrames inflow;
     private final OutgoingQueue outgoing;
-    private final OpenQuestions questions = new OpenQuestions();
+    private final PendingRequests questions = new PendingRequests();
     private final WorkGate gate;
     private final SerialQueue decoding;
     private final Heartbeat heartbeat;
@@ -46,7 +46,7 @@ final class PeerConnection implements PeerLink {
     private long handshakeTimer = -1;
     private long livenessTimer = -1;
 
-    private final Ending ending = new Ending();
+    private final CloseReason ending = new CloseReason();
 
     /** Set when what is still in flight must not be told any more. */
     private volatile boolean deaf;
@@ -57,16 +57,17 @@ final class PeerConnection implements PeerLink {
     private volatile long connectedSinceNanos;
 
     /** Takes an open connection; {@code binding} is unique to its TLS session, empty without one. */
-    PeerConnection(ConnectionScope scope, NetSocket socket, Context context, Purpose purpose, byte[] binding) {
+    PeerConnection(
+            ConnectionScope scope, NetSocket socket, Context context, ConnectionPurpose purpose, byte[] binding) {
         this.scope = scope;
         this.socket = socket;
         this.context = context;
-        this.dialed = purpose != Purpose.ACCEPTED;
+        this.dialed = purpose != ConnectionPurpose.ACCEPTED;
         this.remoteAddress = ConnectionScope.addressOf(socket);
         PeerLimits limits = scope.limits();
         this.decoding = new SerialQueue(scope.decoders());
         this.outgoing = new OutgoingQueue(socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic());
-        this.inflow = new Inflow(socket, context, scope, questions, ending, this::receive, this::misbehaved);
+        this.inflow = new InboundFrames(socket, context, scope, questions, ending, this::receive, this::misbehaved);
         this.gate = new WorkGate(
                 limits.workPerSecond(),
                 outgoing::hasRoom,
@@ -205,7 +206,7 @@ final class PeerConnection implements PeerLink {
         bytesIn += length;
     }
 
-    private void receive(Inflow.Incoming frame) {
+    private void receive(InboundFrames.Incoming frame) {
         scope.traffic().received(frame.type(), frame.payload().length);
         if (ending.hasBegun()) {
             frame.done();
@@ -265,7 +266,7 @@ final class PeerConnection implements PeerLink {
     }
 
     /** Runs on a decoder's thread, one frame of this connection after another. */
-    private void decode(Inflow.Incoming frame) {
+    private void decode(InboundFrames.Incoming frame) {
         if (deaf) {
             frame.done();
             return;

@@ -216,7 +216,7 @@ public final class PeerTransport implements AutoCloseable {
         Optional<Rejection> refusal = links.judgeDialing();
         return refusal.isPresent()
                 ? CompletableFuture.completedFuture(refused(refusal.get()))
-                : dial(address, Purpose.DIALED);
+                : dial(address, ConnectionPurpose.DIALED);
     }
 
     /**
@@ -224,10 +224,10 @@ public final class PeerTransport implements AutoCloseable {
      * {@code too-many-peers} where that node could be a peer.
      */
     public CompletionStage<DialOutcome> feel(PeerAddress address) {
-        return dial(address, Purpose.FEELER);
+        return dial(address, ConnectionPurpose.FEELER);
     }
 
-    private CompletionStage<DialOutcome> dial(PeerAddress address, Purpose purpose) {
+    private CompletionStage<DialOutcome> dial(PeerAddress address, ConnectionPurpose purpose) {
         CompletableFuture<DialOutcome> outcome = new CompletableFuture<>();
         names.addresses(address.host(), config.limits().connectTimeoutMillis()).whenComplete((found, failure) -> {
             if (failure != null || found.isEmpty()) {
@@ -254,13 +254,16 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     private void connect(
-            InetSocketAddress place, PeerAddress address, Purpose purpose, CompletableFuture<DialOutcome> outcome) {
+            InetSocketAddress place,
+            PeerAddress address,
+            ConnectionPurpose purpose,
+            CompletableFuture<DialOutcome> outcome) {
         client.connect(SocketAddress.inetSocketAddress(place))
                 .onSuccess(socket -> greet(socket, purpose, outcome))
                 .onFailure(e -> outcome.complete(unreachable(address, e)));
     }
 
-    private void greet(NetSocket socket, Purpose purpose, CompletableFuture<DialOutcome> outcome) {
+    private void greet(NetSocket socket, ConnectionPurpose purpose, CompletableFuture<DialOutcome> outcome) {
         long openedNanos = System.nanoTime();
         secure(socket, true, () -> {})
                 .onSuccess(binding -> {
@@ -313,8 +316,8 @@ public final class PeerTransport implements AutoCloseable {
         AtomicBoolean spoke = new AtomicBoolean();
         secure(socket, false, () -> spoke.set(true))
                 .onSuccess(binding -> {
-                    PeerConnection connection =
-                            new PeerConnection(scope, socket, vertx.getOrCreateContext(), Purpose.ACCEPTED, binding);
+                    PeerConnection connection = new PeerConnection(
+                            scope, socket, vertx.getOrCreateContext(), ConnectionPurpose.ACCEPTED, binding);
                     connection.outcome().thenRun(() -> links.endHandshake(host));
                     connection.start(millisSince(openedNanos));
                 })

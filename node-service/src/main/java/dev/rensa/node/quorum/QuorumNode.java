@@ -73,8 +73,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Map<BlockHash, Long> requested = new HashMap<>();
     private final Ballot ballot;
     private final Evidence evidence;
-    private final Standstill standstill = new Standstill();
-    private volatile Standing standing;
+    private final StallDetector standstill = new StallDetector();
+    private volatile ConsensusRole standing;
 
     /**
      * Who this node is.
@@ -135,7 +135,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 consensus.state(),
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
-        this.standing = new Standing(false, false, 0, Optional.empty());
+        this.standing = new ConsensusRole(false, false, 0, Optional.empty());
     }
 
     /** Starts to take part. Call it once. */
@@ -154,7 +154,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         EpochState state = consensus.state();
         long present = links.keySet().stream().filter(this::isValidator).count() + (validator.isActive() ? 1 : 0);
         boolean isDue = !chain.isImporting() && hasWork();
-        standing = new Standing(
+        standing = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting(),
                 validator.slot(),
@@ -201,7 +201,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     /** What operators see. From any thread. */
-    public Standing standing() {
+    public ConsensusRole standing() {
         return standing;
     }
 

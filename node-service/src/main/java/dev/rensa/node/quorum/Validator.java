@@ -47,7 +47,7 @@ final class Validator {
     private final ValidatorHost node;
     private final ValidatorEvents events;
     private final Attendance attendance = new Attendance();
-    private final Permit permit;
+    private final VotingPermit permit;
 
     private EpochState epoch;
     private Hash epochId;
@@ -95,7 +95,7 @@ final class Validator {
         this.own = own;
         this.node = node;
         this.events = events;
-        this.permit = new Permit(own, epoch.tip().equals(networkHash));
+        this.permit = new VotingPermit(own, epoch.tip().equals(networkHash));
         this.epoch = epoch;
         this.epochId = epoch.epochId();
         this.slots = new Slots(epoch.validators(), epoch.tip(), epoch.tipSlot());

@@ -1,7 +1,7 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.OpenQuestion;
 import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.PendingRequest;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,7 +16,7 @@ final class JoinPeer {
     static final int MAX_QUESTIONS = 2;
 
     private final PeerLink link;
-    private final Deque<OpenQuestion> questions = new ArrayDeque<>();
+    private final Deque<PendingRequest> questions = new ArrayDeque<>();
     private BlockHash lacking = BlockHash.ZERO;
     private long lackingUntilMillis;
 
@@ -28,7 +28,7 @@ final class JoinPeer {
         return link;
     }
 
-    Deque<OpenQuestion> questions() {
+    Deque<PendingRequest> questions() {
         return questions;
     }
 
@@ -44,7 +44,7 @@ final class JoinPeer {
 
     /** Whether it has not answered for so long that it is not waited for. */
     boolean isStalled() {
-        OpenQuestion oldest = questions.peekFirst();
+        PendingRequest oldest = questions.peekFirst();
         return oldest != null && oldest.isExpired();
     }
 

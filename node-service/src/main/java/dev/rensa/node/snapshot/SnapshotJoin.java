@@ -45,11 +45,11 @@ public final class SnapshotJoin {
     private final Timers timers;
     private final BackgroundWork work;
     private final PeerTips tips;
-    private final ClaimPatience claims;
-    private final Company company;
+    private final ClaimedTipTimeout claims;
+    private final PeerGracePeriod company;
     private final Runnable whenOver;
     private final JoinTarget target;
-    private final JoinQuestions questions;
+    private final JoinRequests questions;
     private final ChunkPlan plan = new ChunkPlan();
 
     /** When the present phase began: choosing, or asking for a state. */
@@ -80,11 +80,11 @@ public final class SnapshotJoin {
         this.timers = timers;
         this.work = work;
         this.tips = tips;
-        this.company = new Company(clock);
-        this.claims = new ClaimPatience(chain, tips, clock);
+        this.company = new PeerGracePeriod(clock);
+        this.claims = new ClaimedTipTimeout(chain, tips, clock);
         this.whenOver = whenOver;
         this.target = new JoinTarget(chain);
-        this.questions = new JoinQuestions(clock, timers, this::release, this::goOn);
+        this.questions = new JoinRequests(clock, timers, this::release, this::goOn);
         this.beganMillis = clock.millis();
         this.progressMillis = beganMillis;
         this.progress = new SnapshotProgress(State.NONE, chain.baseHeight(), 0);

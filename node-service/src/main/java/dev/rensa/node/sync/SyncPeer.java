@@ -3,9 +3,9 @@ package dev.rensa.node.sync;
 import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.HeaderBranch;
 import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.OpenQuestion;
 import dev.rensa.node.peer.PeerInfo;
 import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.PendingRequest;
 import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
@@ -95,7 +95,7 @@ final class SyncPeer {
     record HeaderProof(HeaderBranch branch, boolean storing, int passed) {}
 
     /** A question for bodies. */
-    static final class BodyRequest extends OpenQuestion {
+    static final class BodyRequest extends PendingRequest {
         final Set<BlockHash> hashes;
         final long expectedBytes;
         boolean released;

@@ -5,8 +5,8 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.peer.Message;
 import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.OpenQuestion;
 import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.PendingRequest;
 import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -148,7 +148,7 @@ public final class Synchroniser {
     /** To be called every few seconds: asks again what did not pass or whose time had not come, and lets silent peers go. */
     public void tick() {
         for (SyncPeer peer : List.copyOf(peers.values())) {
-            OpenQuestion.endIfSilent(peer.link(), peer.oldestQuestionMillis(), clock.millis());
+            PendingRequest.endIfSilent(peer.link(), peer.oldestQuestionMillis(), clock.millis());
         }
         goOn();
     }

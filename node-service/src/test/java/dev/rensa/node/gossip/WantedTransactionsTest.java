@@ -132,7 +132,7 @@ class WantedTransactionsTest {
         announced(BILL, 8, 1);
         requests.sent(ANNE, 1);
         requests.sent(BILL, 1);
-        requests.gone(BILL, 8, 2, new Questions());
+        requests.gone(BILL, 8, 2, new ShortIdRequests());
 
         assertThat(requests.silent(WantedTransactions.SILENCE_MILLIS)).isEmpty();
         assertThat(requests.silent(WantedTransactions.SILENCE_MILLIS + 1)).containsExactly(ANNE);
@@ -154,8 +154,8 @@ class WantedTransactionsTest {
         return collect(questions -> requests.askAgain(nowMillis, questions));
     }
 
-    private static Map<NodeKey, List<Long>> collect(Consumer<Questions> asking) {
-        Questions questions = new Questions();
+    private static Map<NodeKey, List<Long>> collect(Consumer<ShortIdRequests> asking) {
+        ShortIdRequests questions = new ShortIdRequests();
         asking.accept(questions);
         Map<NodeKey, List<Long>> found = new LinkedHashMap<>();
         questions.forEach((peer, ids) ->

@@ -233,7 +233,7 @@ final class JoinStory {
             think();
             pass(1);
             if (question(HONEST).isEmpty()) {
-                pass(JoinQuestions.LACKING_MILLIS);
+                pass(JoinRequests.LACKING_MILLIS);
             }
         }
         if (join.isActive()) {

@@ -142,7 +142,7 @@ class LargeBucketTest {
     void shouldNotBlameWhoGivesAPartThatAnotherGaveMeanwhile() {
         story.come(SLOW);
         askForPart(1);
-        story.pass(JoinQuestions.TIMEOUT_MILLIS);
+        story.pass(JoinRequests.TIMEOUT_MILLIS);
         story.come(1);
         assertThat(partsAsked(1)).containsExactly(1);
         story.answerTruly(1);
@@ -161,7 +161,7 @@ class LargeBucketTest {
     void shouldLeaveABucketWholeWhenAPartOfItComesLate(int part) {
         story.come(SLOW);
         askForPart(part);
-        story.pass(JoinQuestions.TIMEOUT_MILLIS);
+        story.pass(JoinRequests.TIMEOUT_MILLIS);
         story.come(1);
         while (!partsAsked(1).isEmpty()) {
             story.answerTruly(1);
@@ -181,7 +181,7 @@ class LargeBucketTest {
     void shouldAskNobodyElseWhileTheSecondOneAskedMayStillAnswer() {
         story.come(SLOW);
         askForPart(1);
-        story.pass(JoinQuestions.TIMEOUT_MILLIS);
+        story.pass(JoinRequests.TIMEOUT_MILLIS);
         story.come(1);
         assertThat(partsAsked(1)).containsExactly(1);
 

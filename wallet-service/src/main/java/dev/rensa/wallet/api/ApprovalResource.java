@@ -37,7 +37,7 @@ public class ApprovalResource {
     static final Set<String> STATES = Set.of(Approval.WAITING, Approval.APPROVED, Approval.REFUSED);
 
     private final ApprovalStore approvals;
-    private final ApprovalDesk desk;
+    private final ApprovalRequests desk;
     private final TransferService service;
     private final AuditLog audit;
     private final Caller caller;
@@ -45,7 +45,7 @@ public class ApprovalResource {
 
     public ApprovalResource(
             ApprovalStore approvals,
-            ApprovalDesk desk,
+            ApprovalRequests desk,
             TransferService service,
             AuditLog audit,
             Caller caller,
@@ -214,7 +214,7 @@ public class ApprovalResource {
         return view(approval, desk);
     }
 
-    static PolicyViews.ApprovalView view(Approval approval, ApprovalDesk desk) {
+    static PolicyViews.ApprovalView view(Approval approval, ApprovalRequests desk) {
         return new PolicyViews.ApprovalView(
                 approval.id(),
                 approval.network(),

@@ -10,8 +10,8 @@ import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.policy.PolicyStore;
-import dev.rensa.wallet.transfer.Answers;
 import dev.rensa.wallet.transfer.Restoration;
+import dev.rensa.wallet.transfer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -183,14 +183,14 @@ public class BackupResource {
     @APIResponse(responseCode = "503", description = "no-node")
     public BackupViews.ReleasedView release() {
         BlockHash network = service.network().hash();
-        List<PublicKey> senders = Answers.await(restoration.senders(network));
+        List<PublicKey> senders = WriterReplies.await(restoration.senders(network));
         Map<PublicKey, AccountView> views = new HashMap<>();
         List<AccountView> seen =
                 accounts.getAll(senders.stream().map(presenter::address).toList());
         for (int i = 0; i < senders.size(); i++) {
             views.put(senders.get(i), seen.get(i));
         }
-        Restoration.Released released = Answers.await(restoration.release(network, views, caller.actor()));
+        Restoration.Released released = WriterReplies.await(restoration.release(network, views, caller.actor()));
         audit.add(caller.actor(), "held-released", released.released() + " transfers");
         return new BackupViews.ReleasedView(released.released(), released.held());
     }

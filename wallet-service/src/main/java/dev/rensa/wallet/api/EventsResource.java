@@ -89,7 +89,7 @@ public class EventsResource {
                 transfer == null ? null : new TransferId(transfer),
                 types(types));
         String place = lastId == null ? after : lastId;
-        return streams.open(filter, place == null ? null : EventPlace.of(place), caller.standing())
+        return streams.open(filter, place == null ? null : EventPosition.of(place), caller.standing())
                 .map(line -> write(sse, line));
     }
 

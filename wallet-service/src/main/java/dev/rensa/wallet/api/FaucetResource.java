@@ -3,8 +3,8 @@ package dev.rensa.wallet.api;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.DeskSilentException;
 import dev.rensa.wallet.transfer.StoreException;
+import dev.rensa.wallet.transfer.WriterTimeoutException;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -80,7 +80,7 @@ public class FaucetResource {
                 faucet.giveBack(client, recipient, amount);
             }
             return WalletTransferResource.accepted(acceptance, presenter);
-        } catch (StoreException | DeskSilentException e) {
+        } catch (StoreException | WriterTimeoutException e) {
             // It may have been paid all the same.
             throw e;
         } catch (RuntimeException e) {

@@ -15,11 +15,11 @@ import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WrongSecretException;
 import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.policy.PolicyRefusalException;
-import dev.rensa.wallet.transfer.DeskSilentException;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.WriterTimeoutException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -94,7 +94,7 @@ class ProblemMappers {
     }
 
     @ServerExceptionMapper
-    Response silent(DeskSilentException e) {
+    Response silent(WriterTimeoutException e) {
         return answer(
                 503,
                 "no-answer-in-time",

@@ -3,7 +3,7 @@ package dev.rensa.wallet.api;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferDesk;
+import dev.rensa.wallet.transfer.TransferWriter;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class StatusResource {
 
     private final Nodes nodes;
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final Faucet faucet;
     private final Presenter presenter;
     private final Tracker.Settings settings;
@@ -31,7 +31,7 @@ public class StatusResource {
 
     public StatusResource(
             Nodes nodes,
-            TransferDesk desk,
+            TransferWriter desk,
             Faucet faucet,
             Presenter presenter,
             Tracker.Settings settings,

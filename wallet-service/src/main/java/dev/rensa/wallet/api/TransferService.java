@@ -18,7 +18,6 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.Answers;
 import dev.rensa.wallet.transfer.Changes;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.Order;
@@ -26,10 +25,11 @@ import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.Payouts;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferDesk;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.TransferWriter;
+import dev.rensa.wallet.transfer.WriterReplies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,14 +46,14 @@ public final class TransferService {
     private final Wallets wallets;
     private final Nodes nodes;
     private final AccountViews accounts;
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final Fees fees;
     private final Changes changes;
     private final Payouts payouts;
     private final Presenter presenter;
     private final TransferStore transfers;
     private final SpendingRules rules;
-    private final ApprovalDesk approvals;
+    private final ApprovalRequests approvals;
     private final int validBlocks;
 
     /**
@@ -66,13 +66,13 @@ public final class TransferService {
             Nodes nodes,
             AccountViews accounts,
             Fees fees,
-            TransferDesk desk,
+            TransferWriter desk,
             Changes changes,
             Payouts payouts,
             Presenter presenter,
             TransferStore transfers,
             SpendingRules rules,
-            ApprovalDesk approvals,
+            ApprovalRequests approvals,
             int validBlocks) {
         this.fees = fees;
         this.changes = changes;
@@ -216,7 +216,7 @@ public final class TransferService {
                         asked.name());
         Acceptance acceptance = promised(
                 counted,
-                () -> Answers.await(desk.accept(
+                () -> WriterReplies.await(desk.accept(
                         new TransferRequest(
                                 asked.network(),
                                 asked.account(),
@@ -284,7 +284,7 @@ public final class TransferService {
                         name);
         Payouts.Accepted accepted = promised(
                 counted,
-                () -> Answers.await(payouts.accept(
+                () -> WriterReplies.await(payouts.accept(
                         new PayoutRequest(network.hash(), account, orders, idempotencyKey, hash, actor), view)));
         if (accepted.replayed()) {
             rules.release(counted);
@@ -307,7 +307,7 @@ public final class TransferService {
                 new Spending(transfer.order().recipient(), amount + fee.mon()),
                 Math.max(0, fee.mon() - transfer.highestFee()),
                 SpendingRules.name("raise", transfer.id().value(), fee.toString()));
-        return promised(counted, () -> Answers.await(changes.raiseFee(transfer, fee, view, actor)));
+        return promised(counted, () -> WriterReplies.await(changes.raiseFee(transfer, fee, view, actor)));
     }
 
     private static Spending spending(Order order) {
@@ -318,7 +318,7 @@ public final class TransferService {
     Transfer cancel(Transfer transfer, String actor) {
         requirePresent("this transfer", transfer.network());
         wallets.requireUnlocked();
-        return Answers.await(changes.cancel(transfer, actor));
+        return WriterReplies.await(changes.cancel(transfer, actor));
     }
 
     /** Refuses what belongs to a network that the nodes are not of. */

@@ -57,7 +57,7 @@ public final class TransferStreams implements AutoCloseable {
     private final Condition news = lock.newCondition();
 
     /** Where the log stood at the last look. Guarded by {@link #lock}. */
-    private @Nullable EventPlace latest;
+    private @Nullable EventPosition latest;
 
     private volatile boolean stopping;
     private final WorkLoop watcher;
@@ -81,7 +81,7 @@ public final class TransferStreams implements AutoCloseable {
      * @param notice null for a sign of life
      * @param gap whether his place was none of this log
      */
-    record Line(EventPlace place, @Nullable Notice notice, boolean gap) {}
+    record Line(EventPosition place, @Nullable Notice notice, boolean gap) {}
 
     /** How many listen. */
     public int listenerCount() {
@@ -95,7 +95,7 @@ public final class TransferStreams implements AutoCloseable {
      *
      * @param after the place that the listener saw last; null for all from now on
      */
-    Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPlace after, Caller.Standing who) {
+    Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPosition after, Caller.Standing who) {
         if (!hasRoom(who.name())) {
             throw new ApiProblem(
                     503,
@@ -158,12 +158,12 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private void serve(Listener listener, @Nullable EventPlace after) {
+    private void serve(Listener listener, @Nullable EventPosition after) {
         try {
-            EventPlace now = now();
+            EventPosition now = now();
             tell(now);
             boolean gap = after != null && !after.isWithin(now);
-            EventPlace from = after == null || gap ? now : now.at(after.sequence());
+            EventPosition from = after == null || gap ? now : now.at(after.sequence());
             if (listener.tell(new Line(from, null, gap))) {
                 follow(listener, from);
             }
@@ -178,20 +178,20 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /** Where the log stands. A restored wallet has another log, so both numbers must be of one. */
-    private EventPlace now() {
-        EventPlace place;
+    private EventPosition now() {
+        EventPosition place;
         do {
-            place = new EventPlace(feed.epoch(), feed.last());
+            place = new EventPosition(feed.epoch(), feed.last());
         } while (!isOfThisLog(place));
         return place;
     }
 
-    private boolean isOfThisLog(EventPlace place) {
+    private boolean isOfThisLog(EventPosition place) {
         return Objects.equals(place.epoch(), feed.epoch());
     }
 
-    private void follow(Listener listener, EventPlace from) throws InterruptedException {
-        EventPlace place = from;
+    private void follow(Listener listener, EventPosition from) throws InterruptedException {
+        EventPosition place = from;
         long toldNanos = System.nanoTime();
         while (!stopping && !listener.emitter().isCancelled() && listener.who().holds()) {
             TransferFeed.Page page = read(place.sequence(), listener.filter());
@@ -235,7 +235,7 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /** Waits for something new, for a heartbeat at most. */
-    private void awaitBeyond(EventPlace place) throws InterruptedException {
+    private void awaitBeyond(EventPosition place) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(heartbeatMillis);
         lock.lockInterruptibly();
         try {
@@ -247,7 +247,7 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private static boolean isBeyond(@Nullable EventPlace latest, EventPlace place) {
+    private static boolean isBeyond(@Nullable EventPosition latest, EventPosition place) {
         return latest != null
                 && (latest.sequence() > place.sequence() || !Objects.equals(latest.epoch(), place.epoch()));
     }
@@ -256,14 +256,14 @@ public final class TransferStreams implements AutoCloseable {
         Thread.sleep(LOOK_MILLIS);
         try {
             if (listenerCount() > 0) {
-                tell(new EventPlace(feed.epoch(), feed.last()));
+                tell(new EventPosition(feed.epoch(), feed.last()));
             }
         } catch (StoreException e) {
             LOG.log(System.Logger.Level.DEBUG, "the log of transfers could not be read", e);
         }
     }
 
-    private void tell(EventPlace now) {
+    private void tell(EventPosition now) {
         lock.lock();
         try {
             if (!now.equals(latest)) {

@@ -46,11 +46,11 @@ public class WalletTransferResource {
     private final TransferService service;
     private final TransferStore store;
     private final Presenter presenter;
-    private final ApprovalDesk desk;
+    private final ApprovalRequests desk;
     private final Caller caller;
 
     public WalletTransferResource(
-            TransferService service, TransferStore store, Presenter presenter, ApprovalDesk desk, Caller caller) {
+            TransferService service, TransferStore store, Presenter presenter, ApprovalRequests desk, Caller caller) {
         this.service = service;
         this.store = store;
         this.presenter = presenter;

@@ -2,7 +2,7 @@ package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferDesk;
+import dev.rensa.wallet.transfer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -22,10 +22,10 @@ final class Health {
     @Liveness
     @Singleton
     static class ProgressCheck implements HealthCheck {
-        private final TransferDesk desk;
+        private final TransferWriter desk;
         private final Tracker tracker;
 
-        ProgressCheck(TransferDesk desk, Tracker tracker) {
+        ProgressCheck(TransferWriter desk, Tracker tracker) {
             this.desk = desk;
             this.tracker = tracker;
         }

@@ -2,8 +2,8 @@ package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.transfer.Endings;
-import dev.rensa.wallet.transfer.TransferDesk;
+import dev.rensa.wallet.transfer.OutcomeCounts;
+import dev.rensa.wallet.transfer.TransferWriter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,19 +15,19 @@ import jakarta.inject.Singleton;
 @Singleton
 class Metrics {
 
-    void register(@Observes StartupEvent event, MeterRegistry registry, TransferDesk desk, Nodes nodes) {
-        FunctionCounter.builder("rensa.wallet.transfers.accepted", desk, TransferDesk::acceptedCount)
+    void register(@Observes StartupEvent event, MeterRegistry registry, TransferWriter desk, Nodes nodes) {
+        FunctionCounter.builder("rensa.wallet.transfers.accepted", desk, TransferWriter::acceptedCount)
                 .baseUnit("transfers")
                 .description("Transfers accepted since the start")
                 .register(registry);
-        for (Endings.Ending ending : Endings.Ending.values()) {
+        for (OutcomeCounts.Ending ending : OutcomeCounts.Ending.values()) {
             FunctionCounter.builder("rensa.wallet.transfers.ended", desk.endings(), all -> all.count(ending))
                     .baseUnit("transfers")
                     .tag("state", ending.code())
                     .description("Transfers that ended since the start, by how they ended")
                     .register(registry);
         }
-        Gauge.builder("rensa.wallet.transfers.open", desk, TransferDesk::openCount)
+        Gauge.builder("rensa.wallet.transfers.open", desk, TransferWriter::openCount)
                 .baseUnit("transfers")
                 .description("Transfers that are neither final nor ended")
                 .register(registry);

@@ -2,7 +2,7 @@ package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.ApprovalDesk;
+import dev.rensa.wallet.api.ApprovalRequests;
 import dev.rensa.wallet.api.Faucet;
 import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.api.TransferService;
@@ -65,8 +65,8 @@ class PolicyWiring {
 
     @Produces
     @Singleton
-    ApprovalDesk approvalDesk(SpendingRules rules, ApprovalStore approvals, ObjectMapper json, Clock clock) {
-        return new ApprovalDesk(rules, approvals, json, clock);
+    ApprovalRequests approvalDesk(SpendingRules rules, ApprovalStore approvals, ObjectMapper json, Clock clock) {
+        return new ApprovalRequests(rules, approvals, json, clock);
     }
 
     @Produces
@@ -79,7 +79,7 @@ class PolicyWiring {
             Presenter presenter,
             TransferStore transfers,
             SpendingRules rules,
-            ApprovalDesk approvals,
+            ApprovalRequests approvals,
             Clock clock) {
         return new TransferService(
                 wallets,

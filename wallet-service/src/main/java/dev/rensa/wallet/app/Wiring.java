@@ -29,8 +29,8 @@ import dev.rensa.wallet.transfer.LaneStore;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferDesk;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.TransferWriter;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.flyway.FlywayDataSource;
@@ -206,7 +206,7 @@ class Wiring {
 
     @Produces
     @Singleton
-    TransferDesk desk(Engine engine) {
+    TransferWriter desk(Engine engine) {
         return engine.desk();
     }
 
@@ -218,7 +218,7 @@ class Wiring {
 
     @Produces
     @Singleton
-    Backups backups(Database database, Vault vault, TransferDesk desk) {
+    Backups backups(Database database, Vault vault, TransferWriter desk) {
         return new Backups(new JdbcArchive(database, desk::replica), vault, random, clock);
     }
 

@@ -43,7 +43,7 @@ public final class Vault {
     /** What was configured opens the vault again without being asked for; absent where a person must. */
     private final Optional<MasterSecret> configured;
 
-    private final Guesses guesses;
+    private final UnlockThrottle guesses;
 
     /** How often somebody locked it. */
     private long locks;
@@ -57,7 +57,7 @@ public final class Vault {
         this.configured = configured;
         this.random = random;
         this.clock = clock;
-        this.guesses = new Guesses(clock);
+        this.guesses = new UnlockThrottle(clock);
     }
 
     /**

@@ -33,7 +33,7 @@ public final class Nodes {
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
 
     private final Supplier<List<Node>> source;
-    private final NodeJudge judge;
+    private final NodeRanking judge;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private volatile @Nullable Network network;
@@ -49,21 +49,21 @@ public final class Nodes {
      */
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
-        this.judge = new NodeJudge(policy);
+        this.judge = new NodeRanking(policy);
         this.clock = clock;
     }
 
     /** Looks at every node at once; returns when the slowest has answered or timed out. */
     public void refresh() {
         List<Node> nodes = source.get();
-        List<NodeJudge.Look> seen = inParallel(nodes, node -> new NodeJudge.Look(node, look(node)));
-        List<NodeJudge.Look> answered = seen.stream()
+        List<NodeRanking.Look> seen = inParallel(nodes, node -> new NodeRanking.Look(node, look(node)));
+        List<NodeRanking.Look> answered = seen.stream()
                 .filter(look -> look.health().usable())
-                .sorted(Comparator.comparing(NodeJudge.Look::health, NodeHealth.BEST_FIRST))
+                .sorted(Comparator.comparing(NodeRanking.Look::health, NodeHealth.BEST_FIRST))
                 .toList();
         chooseNetwork(answered);
         Network chosen = network;
-        NodeJudge.Look best = answered.stream()
+        NodeRanking.Look best = answered.stream()
                 .filter(look -> chosen != null && look.health().isOf(chosen.hash()))
                 .max(Comparator.comparing(look -> look.health().work()))
                 .orElse(null);
@@ -81,10 +81,10 @@ public final class Nodes {
     /** The usable nodes, the best first. */
     public List<Node> usable() {
         return source.get().stream()
-                .map(node -> new NodeJudge.Look(node, healthOf(node)))
+                .map(node -> new NodeRanking.Look(node, healthOf(node)))
                 .filter(look -> look.health().usable())
-                .sorted(Comparator.comparing(NodeJudge.Look::health, NodeHealth.BEST_FIRST))
-                .map(NodeJudge.Look::node)
+                .sorted(Comparator.comparing(NodeRanking.Look::health, NodeHealth.BEST_FIRST))
+                .map(NodeRanking.Look::node)
                 .toList();
     }
 
@@ -213,16 +213,16 @@ public final class Nodes {
     }
 
     /** Keeps the network while any node of it answers; takes another only when all answers agree on leaving it. */
-    private void chooseNetwork(List<NodeJudge.Look> answered) {
+    private void chooseNetwork(List<NodeRanking.Look> answered) {
         Network current = network;
-        List<NodeJudge.Look> candidates = answered.stream()
+        List<NodeRanking.Look> candidates = answered.stream()
                 .filter(look -> judge.refusal(look.health().answer()) == null)
                 .toList();
         if (current != null
                 && candidates.stream().anyMatch(look -> look.health().isOf(current.hash()))) {
             return;
         }
-        for (NodeJudge.Look candidate : candidates) {
+        for (NodeRanking.Look candidate : candidates) {
             Optional<Network> found = describeNetwork(candidate);
             if (found.isPresent()) {
                 network = found.get();
@@ -236,7 +236,7 @@ public final class Nodes {
         }
     }
 
-    private static Optional<Network> describeNetwork(NodeJudge.Look candidate) {
+    private static Optional<Network> describeNetwork(NodeRanking.Look candidate) {
         StatusView status = candidate.health().answer();
         BlockHash hash = BlockHash.fromHex(status.networkHash());
         try {

@@ -2,8 +2,8 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.service.database.DatabaseTransaction;
 import dev.rensa.service.database.Query;
+import dev.rensa.wallet.transfer.RejectedRowException;
 import dev.rensa.wallet.transfer.StoreException;
-import dev.rensa.wallet.transfer.UnfitRowException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -74,7 +74,7 @@ public final class Database {
      * All or nothing, and durable when it returns. Within {@link #together} it is a part of that, and durable when that
      * returns.
      *
-     * @throws UnfitRowException if the database does not take what is in a row
+     * @throws RejectedRowException if the database does not take what is in a row
      */
     <T> T write(String what, DatabaseTransaction.Work<T> work) {
         if (present.isBound()) {
@@ -104,7 +104,7 @@ public final class Database {
     StoreException failed(String what, SQLException e) {
         String message = what + " could not be written to the database";
         if (dialect.isUnfit(e)) {
-            return new UnfitRowException(message, e);
+            return new RejectedRowException(message, e);
         }
         failure = String.valueOf(e.getMessage());
         return new StoreException(message, e);

@@ -2,8 +2,8 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
+import dev.rensa.wallet.transfer.RejectedRowException;
 import dev.rensa.wallet.transfer.ReplicaId;
-import dev.rensa.wallet.transfer.UnfitRowException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -128,7 +128,7 @@ public final class JdbcArchive implements Archive {
             });
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        } catch (UnfitRowException e) {
+        } catch (RejectedRowException e) {
             throw new BackupException(
                     BackupException.DAMAGED, "the backup opens, but its rows do not fit together: nothing is restored");
         }

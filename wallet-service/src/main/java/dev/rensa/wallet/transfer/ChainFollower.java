@@ -40,7 +40,7 @@ final class ChainFollower {
 
     private final BlockHash network;
     private final TransferStore store;
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final ReceivedStore received;
     private final IncomeReader incomes;
     private final int confirmations;
@@ -56,13 +56,13 @@ final class ChainFollower {
 
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
-    private final NewBeginning beginning = new NewBeginning();
+    private final ChainResetDetector beginning = new ChainResetDetector();
 
     ChainFollower(
             Network network,
             TransferStore store,
             ReceivedStore received,
-            TransferDesk desk,
+            TransferWriter desk,
             int confirmations,
             Heartbeat heartbeat) {
         this.network = network.hash();
@@ -148,7 +148,7 @@ final class ChainFollower {
     private void begin(ChainReader chain, StatusView status, BlockHash tip) {
         List<FollowedBlock> first = new ArrayList<>();
         first.add(new FollowedBlock(0, network));
-        boolean idle = Answers.await(desk.with(network, ledger -> ledger.openCount() == 0));
+        boolean idle = WriterReplies.await(desk.with(network, ledger -> ledger.openCount() == 0));
         if (idle && status.height() > 0) {
             if (status.height() > FIRST_MINED) {
                 chain.hashAt(FIRST_MINED).ifPresent(hash -> first.add(new FollowedBlock(FIRST_MINED, hash)));
@@ -188,11 +188,11 @@ final class ChainFollower {
 
     private void beginAnew(StatusView status) {
         BigInteger work = new BigInteger(status.work());
-        boolean isEntered = Answers.await(desk.with(network, ledger -> {
+        boolean isEntered = WriterReplies.await(desk.with(network, ledger -> {
             if (takesOver(ledger)) {
                 return false;
             }
-            NewBeginning.end(ledger);
+            ChainResetDetector.end(ledger);
             write(ledger, TransferStore.BEGAN_ANEW, List.of(new FollowedBlock(0, network)), work, List.of());
             return true;
         }));
@@ -254,7 +254,8 @@ final class ChainFollower {
      * @return whether the node is on the chain followed
      */
     private boolean passOver(ChainReader chain, long fork, StatusView status, UnknownHistoryException why) {
-        if (Answers.await(desk.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
+        if (WriterReplies.await(
+                desk.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
             gaps.log("the chain is not followed above height " + fork
                     + ", because payments of transfers that a backup held may be there: " + why.getMessage());
             return fork == height();
@@ -270,7 +271,7 @@ final class ChainFollower {
                 fork + 1,
                 last,
                 why.getMessage());
-        if (Answers.await(desk.with(network, Ledger::keepsChain))) {
+        if (WriterReplies.await(desk.with(network, Ledger::keepsChain))) {
             searchForWhatCameBefore();
         }
         List<FollowedBlock> passed = new ArrayList<>();
@@ -286,7 +287,7 @@ final class ChainFollower {
         List<FollowedBlock> entered = List.copyOf(connected);
         List<Block> brought = List.copyOf(blocks);
         List<ReceivedPayment> received = incomes.read(brought);
-        boolean isEntered = Answers.await(desk.with(network, ledger -> {
+        boolean isEntered = WriterReplies.await(desk.with(network, ledger -> {
             if (takesOver(ledger)) {
                 return false;
             }

@@ -17,10 +17,10 @@ public final class Changes {
     /** Reason of a transfer that ended unpaid because somebody ordered so. */
     static final String CANCELLED = "cancelled";
 
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final Consumer<List<Transfer>> courier;
 
-    Changes(TransferDesk desk, Consumer<List<Transfer>> courier) {
+    Changes(TransferWriter desk, Consumer<List<Transfer>> courier) {
         this.desk = desk;
         this.courier = courier;
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Desk, courier and tracker, which need one another. */
 public final class Engine implements AutoCloseable {
 
-    private final TransferDesk desk;
-    private final Courier courier;
+    private final TransferWriter desk;
+    private final TransactionBroadcaster courier;
     private final Tracker tracker;
     private final Changes changes;
     private final Payouts payouts;
@@ -31,12 +31,12 @@ public final class Engine implements AutoCloseable {
             Clock clock) {
         AtomicReference<Outcomes> outcomes = new AtomicReference<>();
         // The courier gets its first transfer from the desk, so the desk is there when its first report comes.
-        this.courier = new Courier(
+        this.courier = new TransactionBroadcaster(
                 nodes,
                 report -> Objects.requireNonNull(outcomes.get(), "set below").enter(report));
-        this.desk = new TransferDesk(
+        this.desk = new TransferWriter(
                 store, lanes, settings.lease(), new Signer(wallets, random), random, clock, courier::deliver);
-        Advances advances = new Advances(desk, courier::deliver);
+        FollowUpCommands advances = new FollowUpCommands(desk, courier::deliver);
         this.payouts = new Payouts(desk, payoutStore, advances);
         this.changes = new Changes(desk, courier::deliver);
         outcomes.set(new Outcomes(desk));
@@ -44,7 +44,7 @@ public final class Engine implements AutoCloseable {
         this.restoration = new Restoration(desk, tracker, advances);
     }
 
-    public TransferDesk desk() {
+    public TransferWriter desk() {
         return desk;
     }
 

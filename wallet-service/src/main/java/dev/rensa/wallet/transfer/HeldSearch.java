@@ -19,7 +19,7 @@ final class HeldSearch {
     /** Blocks looked through a round, so that a round ends. */
     private static final int MAX_BLOCKS_A_ROUND = 500;
 
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final TransferStore store;
     private final Heartbeat heartbeat;
 
@@ -27,7 +27,7 @@ final class HeldSearch {
     private long next;
     private long last;
 
-    HeldSearch(TransferDesk desk, TransferStore store, Heartbeat heartbeat) {
+    HeldSearch(TransferWriter desk, TransferStore store, Heartbeat heartbeat) {
         this.desk = desk;
         this.store = store;
         this.heartbeat = heartbeat;
@@ -38,7 +38,7 @@ final class HeldSearch {
      *
      * @param here changes when the lanes are taken anew: what was read in between was read without them
      */
-    private record Wanted(TakenOver here, Set<TransferId> ids, Set<PublicKey> senders) {
+    private record Wanted(UncheckedTransfers here, Set<TransferId> ids, Set<PublicKey> senders) {
         boolean covers(Wanted other) {
             return here == other.here && ids.containsAll(other.ids);
         }
@@ -72,7 +72,7 @@ final class HeldSearch {
             next++;
         }
         if (next > last) {
-            Answers.await(desk.with(network, ledger -> {
+            WriterReplies.await(desk.with(network, ledger -> {
                 current.here().searched(current.ids());
                 return true;
             }));
@@ -80,7 +80,7 @@ final class HeldSearch {
     }
 
     private @Nullable Wanted wanted(BlockHash network) {
-        return Answers.await(desk.with(network, ledger -> {
+        return WriterReplies.await(desk.with(network, ledger -> {
                     Set<TransferId> ids = ledger.takenOver().unsearched();
                     return ids.isEmpty()
                             ? Optional.<Wanted>empty()
@@ -97,7 +97,7 @@ final class HeldSearch {
 
     private void enter(BlockHash network, Block block, Wanted current) {
         if (block.transactions().stream().anyMatch(each -> current.senders().contains(each.sender()))) {
-            Answers.await(desk.with(network, ledger -> {
+            WriterReplies.await(desk.with(network, ledger -> {
                 BlockEntry.mine(ledger, block);
                 ledger.commit();
                 return true;

@@ -25,7 +25,7 @@ final class HistorySearch {
     private final Network network;
     private final TransferStore store;
     private final ReceivedStore received;
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final int confirmations;
     private final Heartbeat heartbeat;
     private final IncomeReader incomes;
@@ -40,7 +40,7 @@ final class HistorySearch {
             Network network,
             TransferStore store,
             ReceivedStore received,
-            TransferDesk desk,
+            TransferWriter desk,
             int confirmations,
             Heartbeat heartbeat) {
         this.network = network;
@@ -61,7 +61,7 @@ final class HistorySearch {
      */
     void goOn(ChainReader chain, ChainFollower follower) {
         Optional<Search> asked = received.search(network.hash());
-        if (asked.isEmpty() || !Answers.await(desk.with(network.hash(), Ledger::keepsChain))) {
+        if (asked.isEmpty() || !WriterReplies.await(desk.with(network.hash(), Ledger::keepsChain))) {
             aheadOf = 0;
             return;
         }
@@ -114,7 +114,7 @@ final class HistorySearch {
 
     private void enter(List<Block> blocks, ChainFollower follower, Search progress) {
         List<ReceivedPayment> found = incomes.read(blocks);
-        Answers.await(desk.with(network.hash(), ledger -> {
+        WriterReplies.await(desk.with(network.hash(), ledger -> {
             if (ledger.keepsChain()) {
                 store.recordFound(
                         ledger.replica(),

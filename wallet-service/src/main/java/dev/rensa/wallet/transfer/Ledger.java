@@ -37,11 +37,11 @@ final class Ledger {
 
     private final BlockHash network;
     private final TransferStore store;
-    private final Holdings holdings;
+    private final HeldLanes holdings;
     private final Signer signer;
     private final TransferId.Source ids;
     private final Clock clock;
-    private final Endings endings;
+    private final OutcomeCounts endings;
 
     private final OpenTransfers open = new OpenTransfers();
     private final List<Transition> uncommitted = new ArrayList<>();
@@ -49,17 +49,17 @@ final class Ledger {
     /** Senders with transfers that ended although their bytes may have left the house. */
     private final Set<PublicKey> endedSenders;
 
-    private final AskedElsewhere askedElsewhere = new AskedElsewhere();
-    private TakenOver takenOver = new TakenOver();
+    private final ForeignLaneSpending askedElsewhere = new ForeignLaneSpending();
+    private UncheckedTransfers takenOver = new UncheckedTransfers();
 
     private Ledger(
             BlockHash network,
             TransferStore store,
-            Holdings holdings,
+            HeldLanes holdings,
             Signer signer,
             TransferId.Source ids,
             Clock clock,
-            Endings endings) {
+            OutcomeCounts endings) {
         this.network = network;
         this.store = store;
         this.holdings = holdings;
@@ -74,11 +74,11 @@ final class Ledger {
     static Ledger load(
             BlockHash network,
             TransferStore store,
-            Holdings holdings,
+            HeldLanes holdings,
             Signer signer,
             TransferId.Source ids,
             Clock clock,
-            Endings endings) {
+            OutcomeCounts endings) {
         Ledger ledger = new Ledger(network, store, holdings, signer, ids, clock, endings);
         store.open(network, holdings.replica()).forEach(ledger::takeIn);
         return ledger;
@@ -131,14 +131,14 @@ final class Ledger {
     /** Has all that is open compared with the chain: another list of blocks is followed now, and none of the former undone. */
     void doubtAll() {
         if (holdings.isShared()) {
-            TakenOver fresh = new TakenOver();
+            UncheckedTransfers fresh = new UncheckedTransfers();
             open.all().forEach(fresh::add);
             takenOver = fresh;
         }
     }
 
     /** What came from another replica, or was followed on another list of blocks than the one that is followed now. */
-    TakenOver takenOver() {
+    UncheckedTransfers takenOver() {
         return takenOver;
     }
 

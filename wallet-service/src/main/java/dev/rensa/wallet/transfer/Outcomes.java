@@ -9,14 +9,14 @@ import java.util.Objects;
  */
 public final class Outcomes {
 
-    private final TransferDesk desk;
+    private final TransferWriter desk;
 
-    public Outcomes(TransferDesk desk) {
+    public Outcomes(TransferWriter desk) {
         this.desk = desk;
     }
 
     /** Queues a report; it is durable some time later. */
-    public void enter(Courier.Report report) {
+    public void enter(TransactionBroadcaster.Report report) {
         var _ = desk.with(report.network(), ledger -> {
             report.taken().forEach(transfer -> taken(ledger, transfer, report.nodes()));
             report.refused().forEach(refusal -> refused(ledger, refusal));
@@ -36,7 +36,7 @@ public final class Outcomes {
         }
     }
 
-    private static void refused(Ledger ledger, Courier.Refusal refusal) {
+    private static void refused(Ledger ledger, TransactionBroadcaster.Refusal refusal) {
         Transfer current = ledger.current(refusal.transfer().id());
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;

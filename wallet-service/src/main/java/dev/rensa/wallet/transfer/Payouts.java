@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 /** Accepts many transfers as one. Safe for use by several threads. */
 public final class Payouts {
 
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final PayoutStore store;
-    private final Advances advances;
+    private final FollowUpCommands advances;
 
-    Payouts(TransferDesk desk, PayoutStore store, Advances advances) {
+    Payouts(TransferWriter desk, PayoutStore store, FollowUpCommands advances) {
         this.desk = desk;
         this.store = store;
         this.advances = advances;

@@ -15,11 +15,11 @@ import java.util.concurrent.CompletionStage;
  */
 public final class Restoration {
 
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final Tracker tracker;
-    private final Advances advances;
+    private final FollowUpCommands advances;
 
-    Restoration(TransferDesk desk, Tracker tracker, Advances advances) {
+    Restoration(TransferWriter desk, Tracker tracker, FollowUpCommands advances) {
         this.advances = advances;
         this.desk = desk;
         this.tracker = tracker;

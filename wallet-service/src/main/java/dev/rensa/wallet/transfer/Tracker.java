@@ -26,7 +26,7 @@ public final class Tracker {
     private final Nodes nodes;
     private final TransferStore store;
     private final ReceivedStore received;
-    private final TransferDesk desk;
+    private final TransferWriter desk;
     private final Clock clock;
     private final Settings settings;
     private final Consumer<List<Transfer>> courier;
@@ -39,7 +39,7 @@ public final class Tracker {
     private final ReentrantLock rounds = new ReentrantLock();
 
     private volatile @Nullable ChainFollower follower;
-    private @Nullable Caretaker caretaker;
+    private @Nullable StalledTransferCheck caretaker;
     private @Nullable HistorySearch history;
     private long caredAtMillis;
     private volatile long height = -1;
@@ -53,7 +53,7 @@ public final class Tracker {
             Nodes nodes,
             TransferStore store,
             ReceivedStore received,
-            TransferDesk desk,
+            TransferWriter desk,
             Clock clock,
             Settings settings,
             Consumer<List<Transfer>> courier) {
@@ -124,7 +124,7 @@ public final class Tracker {
             LOG.log(System.Logger.Level.DEBUG, "a round of tracking ended early: {0}", e.getMessage());
         } catch (StoreException
                 | LostLeaseException
-                | DeskSilentException
+                | WriterTimeoutException
                 | RejectedExecutionException
                 | IllegalStateException e) {
             LOG.log(System.Logger.Level.WARNING, "a round of tracking failed and begins anew from the store", e);
@@ -140,7 +140,7 @@ public final class Tracker {
             return;
         }
         if (desk.isShared()) {
-            new Adoption(desk, heartbeat).compare(network, chain, current);
+            new TakeoverCheck(desk, heartbeat).compare(network, chain, current);
             searchForHeld(network, chain, current);
         }
         long now = clock.millis();
@@ -168,7 +168,7 @@ public final class Tracker {
             current = new ChainFollower(
                     network, store, received, desk, network.confirmations(settings.confirmations()), heartbeat);
             // It goes on from the written list, which need not be the one that the lanes in memory were followed on.
-            Answers.await(desk.with(network.hash(), ledger -> {
+            WriterReplies.await(desk.with(network.hash(), ledger -> {
                 ledger.doubtAll();
                 return true;
             }));
@@ -206,10 +206,11 @@ public final class Tracker {
         }
     }
 
-    private Caretaker caretakerOf(Network network) {
-        Caretaker current = caretaker;
+    private StalledTransferCheck caretakerOf(Network network) {
+        StalledTransferCheck current = caretaker;
         if (current == null) {
-            current = new Caretaker(desk, courier, network.confirmations(settings.confirmations()), heartbeat);
+            current =
+                    new StalledTransferCheck(desk, courier, network.confirmations(settings.confirmations()), heartbeat);
             caretaker = current;
         }
         return current;

@@ -75,7 +75,7 @@ class TransferStreamsTest {
         await(() -> !listener.getItems().isEmpty());
 
         assertThat(listener.getItems().getFirst())
-                .isEqualTo(new TransferStreams.Line(new EventPlace(EPOCH, 1000), null, true));
+                .isEqualTo(new TransferStreams.Line(new EventPosition(EPOCH, 1000), null, true));
     }
 
     @Test
@@ -85,7 +85,7 @@ class TransferStreamsTest {
         await(() -> listener.getItems().size() >= 3);
 
         assertThat(listener.getItems().getLast())
-                .isEqualTo(new TransferStreams.Line(new EventPlace(EPOCH, 1000), null, false));
+                .isEqualTo(new TransferStreams.Line(new EventPosition(EPOCH, 1000), null, false));
     }
 
     @Test
@@ -145,10 +145,10 @@ class TransferStreamsTest {
 
     @Test
     void shouldSayThatAnIdIsOfTheWalletBeforeItWasRestored() {
-        var former = listen(EventPlace.of((EPOCH - 1) + "-990"), 1000);
-        var present = listen(EventPlace.of(EPOCH + "-990"), 1000);
-        var number = listen(EventPlace.of("990"), 1000);
-        var nonsense = listen(EventPlace.of("from-elsewhere"), 1000);
+        var former = listen(EventPosition.of((EPOCH - 1) + "-990"), 1000);
+        var present = listen(EventPosition.of(EPOCH + "-990"), 1000);
+        var number = listen(EventPosition.of("990"), 1000);
+        var nonsense = listen(EventPosition.of("from-elsewhere"), 1000);
 
         await(() -> notices(present).size() == 10 && notices(number).size() == 10);
         await(() -> !former.getItems().isEmpty() && !nonsense.getItems().isEmpty());
@@ -169,7 +169,7 @@ class TransferStreamsTest {
 
         await(() -> notices(listener).size() == 12);
         assertThat(listener.getItems().stream().filter(TransferStreams.Line::gap))
-                .containsExactly(new TransferStreams.Line(new EventPlace(EPOCH + 1, 500), null, true));
+                .containsExactly(new TransferStreams.Line(new EventPosition(EPOCH + 1, 500), null, true));
         assertThat(listener.getItems().stream()
                         .filter(line -> line.notice() != null)
                         .skip(10)
@@ -182,14 +182,15 @@ class TransferStreamsTest {
     }
 
     private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes, Caller.Standing who) {
-        return listen(after == null ? null : new EventPlace(null, after), takes, who);
+        return listen(after == null ? null : new EventPosition(null, after), takes, who);
     }
 
-    private AssertSubscriber<TransferStreams.Line> listen(EventPlace after, long takes) {
+    private AssertSubscriber<TransferStreams.Line> listen(EventPosition after, long takes) {
         return listen(after, takes, SHOP);
     }
 
-    private AssertSubscriber<TransferStreams.Line> listen(@Nullable EventPlace after, long takes, Caller.Standing who) {
+    private AssertSubscriber<TransferStreams.Line> listen(
+            @Nullable EventPosition after, long takes, Caller.Standing who) {
         var subscriber = AssertSubscriber.<TransferStreams.Line>create(takes);
         streams.open(TransferFeed.Filter.ALL, after, who).subscribe().withSubscriber(subscriber);
         return subscriber;

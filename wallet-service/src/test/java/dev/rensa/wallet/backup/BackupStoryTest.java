@@ -30,7 +30,6 @@ import dev.rensa.wallet.store.JdbcContactStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcWebhookStore;
-import dev.rensa.wallet.transfer.Answers;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
@@ -39,6 +38,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.WriterReplies;
 import dev.rensa.wallet.webhook.HostRule;
 import dev.rensa.wallet.webhook.Webhooks;
 import java.io.IOException;
@@ -145,7 +145,7 @@ class BackupStoryTest {
         former.lookUntil(() -> former.isIn(outbid, TransferState.SUBMITTED));
         Transfer unsigned = unsigned(order(11, chain.height() + 50));
         byte[] file = former.backup(PASSPHRASE);
-        Answers.await(former.engine()
+        WriterReplies.await(former.engine()
                 .changes()
                 .raiseFee(former.current(outbid), Amount.ofMon(10), former.account(payer.key()), "key:me"));
         former.awaitReplacement(outbid);
@@ -314,8 +314,8 @@ class BackupStoryTest {
 
     private Restoration.Released release() {
         Restoration restoration = next.engine().restoration();
-        List<PublicKey> senders = Answers.await(restoration.senders(chain.network()));
-        return Answers.await(restoration.release(
+        List<PublicKey> senders = WriterReplies.await(restoration.senders(chain.network()));
+        return WriterReplies.await(restoration.release(
                 chain.network(),
                 senders.stream().collect(Collectors.toMap(sender -> sender, next::account)),
                 "key:me"));
@@ -371,11 +371,11 @@ class BackupStoryTest {
                         new SecureRandom(),
                         Clock.systemUTC())
                 .create("shop", URI.create("https://shop.example"), Set.of(NoticeType.TRANSFER_FINAL), null, "key:me");
-        Answers.await(former.payAll(payer, List.of(order(1, 0), order(2, 0)), "payday"));
+        WriterReplies.await(former.payAll(payer, List.of(order(1, 0), order(2, 0)), "payday"));
         former.pay(payer, WATCHED, 4, "watched").join();
         Transfer failed = former.pay(payer, order(3, 0), "cancelled").join().transfer();
         former.lookUntil(() -> former.isIn(failed, TransferState.SUBMITTED));
-        Answers.await(former.engine().changes().cancel(former.current(failed), "key:me"));
+        WriterReplies.await(former.engine().changes().cancel(former.current(failed), "key:me"));
         former.awaitReplacement(failed);
         former.runUntil(() -> former.engine().desk().openCount() == 0);
     }

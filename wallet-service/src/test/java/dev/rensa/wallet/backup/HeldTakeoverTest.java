@@ -12,10 +12,10 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.MasterSecret;
-import dev.rensa.wallet.transfer.Answers;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class HeldTakeoverTest {
         try (WalletBench survivor = new WalletBench(database, there, chain, nodes);
                 WalletBench victim = new WalletBench(suspension.before(database), there, chain, nodes)) {
             victim.restore(file, PASSPHRASE);
-            assertThat(Answers.await(victim.engine().restoration().senders(chain.network())))
+            assertThat(WriterReplies.await(victim.engine().restoration().senders(chain.network())))
                     .containsExactly(held.sender());
             freeTheChain(source);
 

@@ -90,7 +90,7 @@ class ApprovedTransferTest {
 
     private Acceptance accept(String key) {
         AccountView view = chain.account(bench.address(faucet));
-        return Answers.await(bench.engine()
+        return WriterReplies.await(bench.engine()
                 .desk()
                 .accept(
                         new TransferRequest(

@@ -108,7 +108,8 @@ class ChainTakeoverTest {
 
     private void takeOver() {
         writer.close();
-        Awaitility.await().until(() -> Answers.await(payer.engine().desk().with(chain.network(), Ledger::keepsChain)));
+        Awaitility.await()
+                .until(() -> WriterReplies.await(payer.engine().desk().with(chain.network(), Ledger::keepsChain)));
     }
 
     private void requirePaid(Transfer transfer) {

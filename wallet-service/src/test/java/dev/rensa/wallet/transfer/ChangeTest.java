@@ -52,7 +52,7 @@ class ChangeTest {
     void shouldPayOnceWithTheRaisedFee() {
         Transfer transfer = submitted(5, "k");
 
-        Transfer raised = Answers.await(
+        Transfer raised = WriterReplies.await(
                 bench.engine().changes().raiseFee(transfer, Amount.ofMon(7), bench.account(faucet.key()), "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
@@ -69,7 +69,7 @@ class ChangeTest {
     void shouldKnowThePaymentWhenTheFormerTransactionIsMinedAfterARestart() {
         Transfer transfer = submitted(5, "k");
         node.setDown(true);
-        Answers.await(bench.engine()
+        WriterReplies.await(bench.engine()
                 .changes()
                 .raiseFee(bench.current(transfer), Amount.ofMon(7), bench.account(faucet.key()), "alice"));
         chain.mine();
@@ -87,10 +87,10 @@ class ChangeTest {
     @Test
     void shouldAskForATenthMore() {
         Transfer transfer = submitted(5, "k");
-        Answers.await(
+        WriterReplies.await(
                 bench.engine().changes().raiseFee(transfer, Amount.ofMon(100), bench.account(faucet.key()), "alice"));
 
-        assertThatThrownBy(() -> Answers.await(bench.engine()
+        assertThatThrownBy(() -> WriterReplies.await(bench.engine()
                         .changes()
                         .raiseFee(bench.current(transfer), Amount.ofMon(109), bench.account(faucet.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
@@ -106,12 +106,12 @@ class ChangeTest {
         bench.lookUntil(
                 () -> bench.isIn(first, TransferState.SUBMITTED) && bench.isIn(second, TransferState.SUBMITTED));
 
-        assertThatThrownBy(() -> Answers.await(bench.engine()
+        assertThatThrownBy(() -> WriterReplies.await(bench.engine()
                         .changes()
                         .raiseFee(bench.current(second), Amount.ofMon(71), bench.account(small.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
                 .hasMessageContaining("10 mon are promised");
-        Answers.await(bench.engine()
+        WriterReplies.await(bench.engine()
                 .changes()
                 .raiseFee(bench.current(second), Amount.ofMon(70), bench.account(small.key()), "alice"));
         assertThat(bench.store().promised(chain.network(), small.key(), 0)).isEqualTo(100);
@@ -125,7 +125,7 @@ class ChangeTest {
     void shouldEndACancelledTransferUnpaid() {
         Transfer transfer = submitted(5, "k");
 
-        Answers.await(bench.engine().changes().cancel(transfer, "alice"));
+        WriterReplies.await(bench.engine().changes().cancel(transfer, "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
@@ -134,10 +134,10 @@ class ChangeTest {
         Transfer next = bench.pay(faucet, RECIPIENT, 6, "next").join().transfer();
         bench.runUntil(() -> bench.isIn(next, TransferState.FINAL));
         assertThat(bench.current(next).nonce()).isEqualTo(1);
-        Endings endings = bench.engine().desk().endings();
-        assertThat(endings.count(Endings.Ending.CANCELLED)).isEqualTo(1);
-        assertThat(endings.count(Endings.Ending.REPLACED)).isZero();
-        assertThat(endings.count(Endings.Ending.FINAL)).isEqualTo(1);
+        OutcomeCounts endings = bench.engine().desk().endings();
+        assertThat(endings.count(OutcomeCounts.Ending.CANCELLED)).isEqualTo(1);
+        assertThat(endings.count(OutcomeCounts.Ending.REPLACED)).isZero();
+        assertThat(endings.count(OutcomeCounts.Ending.FINAL)).isEqualTo(1);
     }
 
     @Test
@@ -152,7 +152,7 @@ class ChangeTest {
         bench.lookUntil(
                 () -> "insufficient-funds".equals(bench.current(transfer).reasonCode()));
 
-        Answers.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+        WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
         assertThat(bench.current(transfer).reasonCode()).isEqualTo("cancelled");
@@ -167,7 +167,7 @@ class ChangeTest {
         chain.reorganise(1);
         chain.loseMempool();
         bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
-        Answers.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+        WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
@@ -182,7 +182,7 @@ class ChangeTest {
         Transfer transfer = submitted(5, "k");
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
 
-        assertThatThrownBy(() -> Answers.await(bench.engine().changes().cancel(transfer, "alice")))
+        assertThatThrownBy(() -> WriterReplies.await(bench.engine().changes().cancel(transfer, "alice")))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
                         e -> assertThat(e.code()).isEqualTo(TransferRefusedException.NOT_CHANGEABLE));

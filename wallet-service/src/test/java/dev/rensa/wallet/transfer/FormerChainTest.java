@@ -165,7 +165,7 @@ class FormerChainTest {
         List<Order> orders = List.of(
                 new Order(RECIPIENT, Amount.ofMon(1), Amount.ZERO, 0, ""),
                 new Order(RECIPIENT, Amount.ofMon(2), Amount.ZERO, 0, ""));
-        return Answers.await(bench.payAll(faucet, orders, key));
+        return WriterReplies.await(bench.payAll(faucet, orders, key));
     }
 
     private boolean isPaid(Payout payout) {

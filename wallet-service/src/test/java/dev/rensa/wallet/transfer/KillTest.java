@@ -104,7 +104,7 @@ class KillTest {
             assertThat(survivor.store().list(chain.network(), faucet.wallet(), null, 10))
                     .extracting(Transfer::state)
                     .containsOnly(TransferState.REQUESTED);
-            Payouts.Accepted again = Answers.await(survivor.payAll(faucet, lines, "payday"));
+            Payouts.Accepted again = WriterReplies.await(survivor.payAll(faucet, lines, "payday"));
             survivor.runUntil(() -> chain.balance(RECIPIENT) == PAYMENTS * MON
                     && survivor.engine().desk().openCount() == 0);
 

@@ -39,7 +39,7 @@ class LateAnswerTest {
                     bench.pay(bench.faucet(), RECIPIENT, 500, "k").join().transfer();
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
-            Answers.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+            WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
             answerFirst.countDown();
             bench.awaitReplacement(transfer);
             bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
@@ -56,7 +56,7 @@ class LateAnswerTest {
             Transfer transfer = bench.pay(faucet, RECIPIENT, 500, "k").join().transfer();
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
-            Answers.await(bench.engine()
+            WriterReplies.await(bench.engine()
                     .changes()
                     .raiseFee(bench.current(transfer), Amount.ofMon(70), bench.account(faucet.key()), "alice"));
             answerFirst.countDown();
@@ -81,7 +81,7 @@ class LateAnswerTest {
             Transfer transfer = bench.pay(faucet, RECIPIENT, 500, "k").join().transfer();
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
-            Answers.await(bench.engine()
+            WriterReplies.await(bench.engine()
                     .changes()
                     .raiseFee(bench.current(transfer), Amount.ofMon(70), bench.account(faucet.key()), "alice"));
             answerFirst.countDown();
@@ -101,7 +101,7 @@ class LateAnswerTest {
                     bench.pay(bench.faucet(), RECIPIENT, 500, "k").join().transfer();
             bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
 
-            Answers.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+            WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
             bench.awaitReplacement(transfer);
             bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 

@@ -38,7 +38,7 @@ class PayoutStoryTest {
 
             for (int commits = 0; commits < 2; commits++) {
                 burial.after(commits);
-                Payouts.Accepted accepted = Answers.await(bench.payAll(faucet, lines(600), "payday " + commits));
+                Payouts.Accepted accepted = WriterReplies.await(bench.payAll(faucet, lines(600), "payday " + commits));
                 assertThat(accepted.replayed()).isFalse();
                 bench.runUntil(() -> burial.isDone() && bench.engine().desk().openCount() == 0);
             }
@@ -58,8 +58,8 @@ class PayoutStoryTest {
             for (int i = 0; i < 20; i++) {
                 var left = first.payAll(faucet, lines(3), "payday " + i);
                 var right = second.payAll(faucet, lines(3), "payday " + i);
-                Payouts.Accepted one = Answers.await(left);
-                Payouts.Accepted other = Answers.await(right);
+                Payouts.Accepted one = WriterReplies.await(left);
+                Payouts.Accepted other = WriterReplies.await(right);
                 assertThat(one.payout().id()).isEqualTo(other.payout().id());
                 assertThat(one.replayed()).isNotEqualTo(other.replayed());
             }

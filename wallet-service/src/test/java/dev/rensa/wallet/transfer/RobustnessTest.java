@@ -109,8 +109,8 @@ class RobustnessTest {
 
     @Test
     void shouldNotWaitForEverForAnAnswer() {
-        assertThatThrownBy(() -> Answers.await(new CompletableFuture<>(), Duration.ofMillis(10)))
-                .isInstanceOf(DeskSilentException.class);
+        assertThatThrownBy(() -> WriterReplies.await(new CompletableFuture<>(), Duration.ofMillis(10)))
+                .isInstanceOf(WriterTimeoutException.class);
     }
 
     @Test

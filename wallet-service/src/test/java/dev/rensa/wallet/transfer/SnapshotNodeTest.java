@@ -110,7 +110,7 @@ class SnapshotNodeTest {
         Transfer paid = submitted("paid");
         Transfer cancelled = submitted("cancelled");
 
-        Answers.await(bench.engine().changes().cancel(cancelled, "alice"));
+        WriterReplies.await(bench.engine().changes().cancel(cancelled, "alice"));
         bench.awaitReplacement(cancelled);
 
         bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL) && bench.isIn(cancelled, TransferState.REPLACED));

@@ -44,7 +44,7 @@ class UnfitRowTest {
             }
             suspension.resume();
 
-            assertThatThrownBy(answers.remove(20)::join).cause().isInstanceOf(UnfitRowException.class);
+            assertThatThrownBy(answers.remove(20)::join).cause().isInstanceOf(RejectedRowException.class);
             List<Transfer> accepted =
                     answers.stream().map(answer -> answer.join().transfer()).toList();
             bench.runUntil(() -> accepted.stream().allMatch(each -> bench.isIn(each, TransferState.FINAL)));
@@ -70,7 +70,7 @@ class UnfitRowTest {
                     bench.pay(payer, new Order(RECIPIENT, Amount.ofMon(50), Amount.ZERO, 0, "more"), "more");
             free.complete(null);
 
-            assertThatThrownBy(unfit::join).cause().isInstanceOf(UnfitRowException.class);
+            assertThatThrownBy(unfit::join).cause().isInstanceOf(RejectedRowException.class);
             Transfer paid = good.join().transfer();
             assertThatThrownBy(tooMuch::join).cause().isInstanceOf(TransferRefusedException.class);
             bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL));

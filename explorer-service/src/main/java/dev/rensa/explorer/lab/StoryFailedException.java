@@ -1,0 +1,15 @@
+package dev.rensa.explorer.lab;
+
+/** A step of a story did not succeed; the message is a sentence for people. */
+final class StoryFailedException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    StoryFailedException(String message) {
+        super(message);
+    }
+
+    StoryFailedException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.rensa.explorer.web;
+
+import dev.rensa.explorer.api.ChainReader;
+import dev.rensa.explorer.api.LabReader;
+import dev.rensa.explorer.api.ProblemException;
+import dev.rensa.explorer.api.ValidatorsReader;
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.genesis.Genesis;
+import io.quarkus.qute.TemplateInstance;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.NewCookie;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Makes a page for its reader; what cannot be shown becomes a page that says why. */
+@ApplicationScoped
+class PageRenderer {
+
+    private static final int REMEMBERED_SECONDS = (int) Duration.ofDays(365).toSeconds();
+
+    private final ChainReader chain;
+    private final LabReader lab;
+    private final ValidatorsReader validators;
+
+    PageRenderer(ChainReader chain, LabReader lab, ValidatorsReader validators) {
+        this.chain = chain;
+        this.lab = lab;
+        this.validators = validators;
+    }
+
+    Response page(HttpServerRequest request, String section, Function<Reader, TemplateInstance> page) {
+        Reader reader = Reader.of(request);
+        try {
+            return answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
+        } catch (ProblemException e) {
+            return problem(reader, section, e.problem());
+        }
+    }
+
+    Response problem(Reader reader, String section, Problem problem) {
+        return answer(reader, section, problem.status(), Pages.problem(problem));
+    }
+
+    /** Never cached: a page shows the present, and its language and colours are the reader's. */
+    private Response answer(Reader reader, String section, int status, TemplateInstance page) {
+        Optional<Genesis> genesis = chain.genesis();
+        Shell shell = new Shell(
+                reader.language(),
+                reader.theme(),
+                section,
+                reader.address(),
+                genesis.map(Genesis::coinSymbol).orElse(""),
+                lab.isPresent(),
+                genesis.flatMap(Genesis::quorum).isPresent(),
+                validators.standstill().orElse(null));
+        Response.ResponseBuilder answer = Response.status(status)
+                .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
+                .header(HttpHeaders.CACHE_CONTROL, "no-store")
+                .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE + ", " + HttpHeaders.COOKIE)
+                .entity(page.setLocale(reader.locale()).data("shell", shell).render());
+        return (reader.chosen() ? answer.cookie(remember(Reader.LANGUAGE_COOKIE, reader.language())) : answer).build();
+    }
+
+    /**
+     * Leads a reader from a page beside the first one to another path of the explorer. The address is relative, because only the
+     * browser knows below which path a proxy serves the explorer.
+     */
+    static Response.ResponseBuilder lead(String path) {
+        return Response.status(Response.Status.SEE_OTHER).header(HttpHeaders.LOCATION, "." + path);
+    }
+
+    /** A choice that the browser keeps for a year. The script that switches the colours reads and writes it too. */
+    static NewCookie remember(String name, String value) {
+        return new NewCookie.Builder(name)
+                .value(value)
+                .path("/")
+                .maxAge(REMEMBERED_SECONDS)
+                .sameSite(NewCookie.SameSite.LAX)
+                .build();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rensa.node.app;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line when a trouble begins, again now and then while it lasts, and one when it is over: whoever reads the end of a long log
+ * must find it, and it must not fill the log. Not thread-safe.
+ */
+final class ConditionLog {
+
+    /** Looks after which a trouble that lasts is told again. */
+    static final int REPEAT_LOOKS = 60;
+
+    private final Supplier<Optional<Trouble>> source;
+    private final String over;
+    private final int patienceLooks;
+    private final Consumer<String> warnings;
+    private final Consumer<String> news;
+    private @Nullable Object told;
+    private int looksSinceTold;
+    private int looksInTrouble;
+
+    /**
+     * Something that is wrong.
+     *
+     * @param kind another one is worth a line at once; figures that change with every look are no part of it
+     * @param sentence what is wrong, and what to do
+     */
+    record Trouble(Object kind, String sentence) {}
+
+    /**
+     * Prepares it.
+     *
+     * @param patienceLooks how many looks in a row must find a trouble before it is told
+     * @param over told when there is no trouble any more
+     */
+    ConditionLog(
+            Supplier<Optional<Trouble>> source,
+            int patienceLooks,
+            String over,
+            Consumer<String> warnings,
+            Consumer<String> news) {
+        this.source = source;
+        this.patienceLooks = patienceLooks;
+        this.over = over;
+        this.warnings = warnings;
+        this.news = news;
+    }
+
+    /** To be called every few seconds. */
+    void look() {
+        Optional<Trouble> now = source.get();
+        looksSinceTold++;
+        looksInTrouble = now.isPresent() ? looksInTrouble + 1 : 0;
+        if (now.isEmpty()) {
+            if (told != null) {
+                news.accept(over);
+            }
+            told = null;
+        } else if (looksInTrouble >= patienceLooks
+                && (!now.get().kind().equals(told) || looksSinceTold >= REPEAT_LOOKS)) {
+            warnings.accept(now.get().sentence());
+            told = now.get().kind();
+            looksSinceTold = 0;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.app.ConditionLog.Trouble;
+import dev.rensa.node.core.ClockReport;
+import dev.rensa.node.discovery.Candidate;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * Says in the log what a node suffers from its surroundings: a wrong clock, a slow or full disk, no other node to talk to. It
+ * looks from a thread of its own, since a disk that does not answer holds up the writer.
+ */
+final class EnvironmentCheck implements AutoCloseable {
+
+    private static final long LOOK_SECONDS = 5;
+
+    /** Tasks of the writer take milliseconds; from twice this on the node counts as dead. */
+    static final long SLOW_MILLIS = 5_000;
+
+    /** A node without peers says so after this many looks: others may be starting too. */
+    static final int LONELY_LOOKS = 12;
+
+    /** Room for some hours of full blocks on most networks. */
+    static final long LITTLE_ROOM_BYTES = 512L << 20;
+
+    private static final Logger LOG = Logger.getLogger(EnvironmentCheck.class);
+
+    private final List<ConditionLog> logs;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("rensa-surroundings").daemon().factory());
+
+    EnvironmentCheck(RunningNode node, Path dataDirectory) {
+        this.logs = List.of(
+                log(() -> clock(node.core.clock()), 1, "Nothing is wrong with this node's clock any more"),
+                log(() -> writer(node.writer.busyMillis()), 1, "The disk answers again"),
+                log(() -> room(dataDirectory), 1, "There is enough room on the disk again"),
+                log(
+                        () -> peers(node.transport.links().size(), node.search.candidates()),
+                        LONELY_LOOKS,
+                        "This node is connected to others again"));
+    }
+
+    private static ConditionLog log(Supplier<Optional<Trouble>> source, int patienceLooks, String over) {
+        return new ConditionLog(source, patienceLooks, over, LOG::warn, LOG::info);
+    }
+
+    void begin() {
+        var _ = thread.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    private void look() {
+        try {
+            logs.forEach(ConditionLog::look);
+        } catch (RuntimeException e) {
+            // One that fails must not be the last.
+            LOG.error("The node's surroundings could not be looked at", e);
+        }
+    }
+
+    static Optional<Trouble> clock(ClockReport clock) {
+        return clock.problem().map(what -> new Trouble(List.of(clock.state(), clock.blockedMillis() > 0), what));
+    }
+
+    static Optional<Trouble> writer(long busyMillis) {
+        return busyMillis < SLOW_MILLIS
+                ? Optional.empty()
+                : Optional.of(
+                        new Trouble(
+                                "slow",
+                                "The node has been busy with one write for " + busyMillis / 1_000
+                                        + " s. The usual cause is a disk that does not answer. From 10 s on the node is not live."));
+    }
+
+    private static Optional<Trouble> room(Path directory) {
+        try {
+            return room(directory, Files.getFileStore(directory).getUsableSpace());
+        } catch (IOException e) {
+            return Optional.of(new Trouble("unknown", "The disk of " + directory + " cannot be asked: " + e));
+        }
+    }
+
+    static Optional<Trouble> room(Path directory, long freeBytes) {
+        return freeBytes >= LITTLE_ROOM_BYTES
+                ? Optional.empty()
+                : Optional.of(new Trouble(
+                        "full",
+                        "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20)
+                                + " MiB left. The node ends when it is full."));
+    }
+
+    /** Only a node that knows of others misses them: one alone is a network too. */
+    static Optional<Trouble> peers(int connected, List<Candidate> candidates) {
+        List<Rejection> refusals = candidates.stream()
+                .flatMap(candidate -> candidate.rejection().stream())
+                .filter(why -> why.reason() != RejectionReason.SELF_CONNECTION)
+                .toList();
+        return connected > 0 || refusals.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Trouble(
+                        "lonely",
+                        "This node is connected to no other. It knows " + refusals.size()
+                                + " addresses; GET /peers says why each is no peer, for example: "
+                                + refusals.getFirst()));
+    }
+}

@@ -1,0 +1,179 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.api.ProblemException;
+import dev.rensa.node.api.ValidatorControl;
+import dev.rensa.node.chain.BlockEntry;
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.PeerStatus;
+import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.node.quorum.EpochState;
+import dev.rensa.node.quorum.Evidence;
+import dev.rensa.node.quorum.Finality;
+import dev.rensa.node.quorum.FinalityReader;
+import dev.rensa.node.quorum.QuorumNode;
+import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.protocol.api.FinalityView;
+import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.ValidatorsView.BallotView;
+import dev.rensa.protocol.api.ValidatorsView.EvidenceView;
+import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.protocol.api.ValidatorsView.VoteView;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the consensus of a quorum network to the API, and takes the operator's orders to the writer thread. */
+final class RunningValidatorControl implements ValidatorControl {
+
+    /** Over how many blocks participation is counted. */
+    private static final int COUNTED_BLOCKS = 100;
+
+    private final PublicKey self;
+    private final QuorumNode quorum;
+    private final VotingConsensus consensus;
+    private final ChainView chain;
+    private final PeerTransport transport;
+    private final WriterThread writer;
+    private final FinalityReader reader;
+
+    RunningValidatorControl(
+            NodeKey self,
+            QuorumNode quorum,
+            VotingConsensus consensus,
+            ChainView chain,
+            PeerTransport transport,
+            WriterThread writer) {
+        this.self = self.key();
+        this.quorum = quorum;
+        this.consensus = consensus;
+        this.chain = chain;
+        this.transport = transport;
+        this.writer = writer;
+        this.reader = new FinalityReader(chain, consensus);
+    }
+
+    @Override
+    public boolean isPresent() {
+        return true;
+    }
+
+    @Override
+    public boolean isValidator() {
+        return consensus.state().validators().contains(self);
+    }
+
+    @Override
+    public Optional<FinalityView> finality(BlockEntry block) {
+        return reader.of(block).map(RunningValidatorControl::view);
+    }
+
+    private static FinalityView view(Finality finality) {
+        return new FinalityView(
+                finality.proposer().toHex(),
+                finality.slot(),
+                finality.finalSlot(),
+                finality.epoch(),
+                finality.voters().stream().map(PublicKey::toHex).toList(),
+                finality.missed().stream().map(PublicKey::toHex).toList());
+    }
+
+    @Override
+    public ValidatorsView view() {
+        EpochState state = consensus.state();
+        Validators validators = state.validators();
+        ConsensusRole standing = quorum.standing();
+        FinalityReader.Attendances newest = reader.newest(COUNTED_BLOCKS);
+        Set<PublicKey> connected = transport.peers().stream()
+                .map(PeerStatus::info)
+                .map(info -> info.key().key())
+                .collect(Collectors.toSet());
+        return new ValidatorsView(
+                state.epoch(),
+                validators.quorum(),
+                validators.tolerated(),
+                standing.slot(),
+                chain.head().height(),
+                newest.blocks(),
+                standing.problem().orElse(null),
+                validators.keys().stream()
+                        .map(key -> view(key, state, newest.of(key), connected.contains(key)))
+                        .toList(),
+                quorum.evidence().stream().map(RunningValidatorControl::view).toList());
+    }
+
+    private ValidatorView view(
+            PublicKey key, EpochState state, FinalityReader.Participation participation, boolean isConnected) {
+        return new ValidatorView(
+                key.toHex(),
+                key.equals(self),
+                isConnected || key.equals(self),
+                participation.proposed(),
+                participation.missed(),
+                participation.voted(),
+                ballot(state, key));
+    }
+
+    private static @Nullable BallotView ballot(EpochState state, PublicKey validator) {
+        PublicKey change = state.ballots().get(validator);
+        return change == null
+                ? null
+                : new BallotView(state.validators().contains(change) ? "remove" : "add", change.toHex());
+    }
+
+    private static EvidenceView view(Evidence.Pair pair) {
+        return new EvidenceView(
+                pair.one().validator().toHex(),
+                pair.one().statement().slot(),
+                List.of(view(pair.one()), view(pair.other())));
+    }
+
+    private static VoteView view(Vote vote) {
+        ByteWriter writer = new ByteWriter(Vote.BYTES);
+        vote.write(writer);
+        return new VoteView(
+                vote.statement().kind().name().toLowerCase(Locale.ROOT),
+                vote.statement().block().toHex(),
+                HexFormat.of().formatHex(writer.toBytes()));
+    }
+
+    @Override
+    public Optional<Receipt> receipt(Block block, int index) {
+        return reader.receipt(block, index);
+    }
+
+    @Override
+    public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator) {
+        return order(() -> quorum.wish(node.key(), shouldBeValidator));
+    }
+
+    @Override
+    public CompletionStage<Void> resume() {
+        return order(quorum::permitVoting);
+    }
+
+    private CompletionStage<Void> order(Runnable deed) {
+        if (!isValidator()) {
+            throw new ProblemException(
+                    RejectionReason.NOT_A_VALIDATOR,
+                    "this node is no validator, so it has no vote: ask a validator (see /validators)");
+        }
+        return writer.call(() -> {
+            deed.run();
+            return null;
+        });
+    }
+}

@@ -1,0 +1,38 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.protocol.quorum.Validators;
+import java.util.Optional;
+
+/** Notices that no block becomes final although one should, and tells people why. Writer thread only. */
+final class StallDetector {
+
+    /** Twice the longest timeout of a leader: nobody is to worry about a slot that is skipped. */
+    static final long NOTICED_MILLIS = 10_000;
+
+    private long height = -1;
+    private long sinceMillis;
+
+    /**
+     * Looks at the present state.
+     *
+     * @param hasWork whether a block should be made
+     * @param present how many validators this node is connected to, itself included if it is one
+     */
+    Optional<String> look(long nowMillis, long newHeight, boolean hasWork, Validators validators, long present) {
+        if (newHeight != height || !hasWork) {
+            height = newHeight;
+            sinceMillis = nowMillis;
+        }
+        long passed = nowMillis - sinceMillis;
+        if (passed < NOTICED_MILLIS) {
+            return Optional.empty();
+        }
+        String begin = "No block has become final for " + passed / 1_000 + " s, although transactions wait.";
+        return Optional.of(
+                present < validators.quorum()
+                        ? begin + " This node reaches " + present + " of " + validators.size() + " validators, and "
+                                + validators.quorum()
+                                + " must agree. The network goes on when enough of them are back."
+                        : begin + " Enough validators are connected: their logs tell more.");
+    }
+}

@@ -1,0 +1,73 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Validators;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Decides from which slot on this validator may vote after a start. A validator whose storage lacks votes that it has cast (a
+ * lost volume, a restored copy) could contradict them. It asks the others where they stand and waits until all slots are over in
+ * which it may have voted. Writer thread only.
+ */
+final class VotingPermit {
+    private final boolean hasHistory;
+    private final long highestSlot;
+    private final boolean isNewNetwork;
+
+    /** The newest answers. Each validator sends its certificates, and the newest vote of this validator, before its answer. */
+    private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
+
+    /** Highest slot of a vote that this validator has cast, as others have it. */
+    private long heardSlot;
+
+    /**
+     * Begins to ask.
+     *
+     * @param isNewNetwork whether there is no block after block 0 here
+     */
+    VotingPermit(OwnVotes votes, boolean isNewNetwork) {
+        this.hasHistory = votes.isKnown();
+        this.highestSlot = votes.highestSlot();
+        this.isNewNetwork = isNewNetwork;
+    }
+
+    void answered(PublicKey validator, QuorumMessage.Position position) {
+        answers.put(validator, position);
+    }
+
+    /** Somebody sent a valid vote of this validator. */
+    void heardOwnVote(long slot) {
+        heardSlot = Math.max(heardSlot, slot);
+    }
+
+    /**
+     * The slot from which on it may vote; empty as long as too few others have told where they stand.
+     *
+     * @param height of the newest final block here
+     * @param current the first slot that is not decided, as far as is known here
+     */
+    OptionalLong fromSlot(Validators validators, long height, long current) {
+        if (answers.size() < validators.quorum() - 1) {
+            return OptionalLong.empty();
+        }
+        boolean isComplete = hasHistory
+                ? highestSlot >= heardSlot
+                : isNewNetwork && heardSlot == 0 && answers.values().stream().allMatch(answer -> answer.height() == 0);
+        if (isComplete) {
+            return OptionalLong.of(0);
+        }
+        // This validator can have voted in slot s + 1 at most, where s was decided by the votes of quorum − 1 others.
+        // At least
+        // quorum − 1 − tolerated of them are honest and had reached s. So many others must be caught up with that one
+        // of these
+        // is among them.
+        long reached = answers.values().stream()
+                .filter(answer -> answer.height() <= height && answer.slot() <= current)
+                .count();
+        return reached > validators.size() - validators.quorum() + validators.tolerated()
+                ? OptionalLong.of(current + 2)
+                : OptionalLong.empty();
+    }
+}

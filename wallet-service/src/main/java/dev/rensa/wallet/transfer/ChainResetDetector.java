@@ -1,0 +1,63 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.ChainReader;
+import java.util.NavigableMap;
+
+/**
+ * Tells a network that began anew from a node that is behind. Asked when the best node shares no followed block above 0 and has
+ * less work than was seen before. For one thread.
+ */
+final class ChainResetDetector {
+
+    /** A chain that shares nothing with one of fewer blocks than this may just have begun anew by itself. */
+    private static final int MIN_HEIGHT = 10;
+
+    /** Rounds, of a second or more each, in which nothing but the new beginning may be seen before it is believed. */
+    private static final int ROUNDS = 30;
+
+    private static final System.Logger LOG = System.getLogger(ChainResetDetector.class.getName());
+
+    /** Rounds in a row that saw a new beginning. */
+    private int rounds;
+
+    /**
+     * Looks once more. Only another first mined block proves a new beginning, and only when nothing else is seen for a while: a
+     * single node whose data were wiped must not end payments that the others still hold.
+     */
+    boolean isCertain(ChainReader chain, NavigableMap<Long, BlockHash> followed) {
+        BlockHash first = followed.get(ChainFollower.FIRST_MINED);
+        boolean isSeen = first != null
+                && followed.lastKey() >= MIN_HEIGHT
+                && chain.hashAt(ChainFollower.FIRST_MINED)
+                        .map(hash -> !hash.equals(first))
+                        .orElse(false);
+        rounds = isSeen ? rounds + 1 : 0;
+        if (rounds < ROUNDS) {
+            return false;
+        }
+        rounds = 0;
+        return true;
+    }
+
+    /** The chain that is followed was seen. */
+    void forget() {
+        rounds = 0;
+    }
+
+    /** Ends what was open, uncommitted. On the desk's thread. */
+    static void end(Ledger ledger) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the network {0} was reset: none of the blocks followed so far is left; open transfers end as failed",
+                ledger.network());
+        for (Transfer transfer : ledger.open()) {
+            ledger.end(
+                    transfer,
+                    TransferState.FAILED,
+                    Transfer.NETWORK_RESET,
+                    "the network began anew from its first block: nothing of its former chain is left");
+        }
+        ledger.forgetLanes();
+    }
+}

@@ -1,0 +1,184 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps an account's later transfers from waiting for a nonce: fills nonces that no transfer has, and raises the fee of
+ * transactions that only use up a nonce, which are these fillers and cancellations. Clients raise the fees of payments; nobody
+ * else raises these. For the desk's thread.
+ */
+final class NonceGapFiller {
+
+    /** Most that such a transaction offers, in mon: 0.01 coins. */
+    static final long MAX_FEE = 1_000_000;
+
+    /** Where the network's minimum is high, this many times the minimum is permitted instead. */
+    private static final long MAX_MINIMUMS = 10;
+
+    /** Blocks that a transaction may wait before more is offered. */
+    private static final int PATIENCE_BLOCKS = 3;
+
+    /** How soon the transactions are to be mined, as nodes name it. */
+    private static final String URGENCY = "next";
+
+    private static final System.Logger LOG = System.getLogger(NonceGapFiller.class.getName());
+
+    /** Gaps seen in the last round: one that is still there in the next does not close by itself. */
+    private final Map<PublicKey, Set<Long>> gapsBefore = new HashMap<>();
+
+    /** Heights at which present transactions were first seen waiting. A restart only delays a raise. */
+    private final Map<TransferId, Offer> offers = new HashMap<>();
+
+    private record Offer(TransactionId transaction, long height) {}
+
+    /**
+     * What holds up an account.
+     *
+     * @param gaps nonces that no transfer had in two rounds
+     * @param stalled whether a transaction that only uses up a nonce was refused, or waits for too long
+     */
+    record Blockage(Set<Long> gaps, boolean stalled) {
+        boolean isNone() {
+            return gaps.isEmpty() && !stalled;
+        }
+    }
+
+    /** Forgets all other accounts and transfers. */
+    void retain(List<PublicKey> senders, Set<TransferId> open) {
+        gapsBefore.keySet().retainAll(senders);
+        offers.keySet().retainAll(open);
+    }
+
+    /** Looks at an account, once a round. */
+    Blockage find(Lane lane, PublicKey sender, AccountView view) {
+        Set<Long> gaps = new HashSet<>(lane.gaps(view));
+        Set<Long> before = gapsBefore.getOrDefault(sender, Set.of());
+        gapsBefore.put(sender, gaps);
+        Set<Long> lasting = new HashSet<>(gaps);
+        lasting.retainAll(before);
+        return new Blockage(lasting, !stalled(lane, view).isEmpty());
+    }
+
+    private List<Transfer> stalled(Lane lane, AccountView view) {
+        return lane.underWay().stream()
+                .filter(NonceGapFiller::onlyUsesNonce)
+                .filter(transfer -> isStalled(transfer, view))
+                .toList();
+    }
+
+    /** Refused, or next in order and not mined for a while: before its turn a higher fee does nothing for it. */
+    private boolean isStalled(Transfer transfer, AccountView view) {
+        Transaction transaction = transfer.transaction();
+        if (transaction == null || transaction.nonce() < view.nextNonce()) {
+            return false;
+        }
+        if (transfer.reasonCode() != null || transaction.nonce() > view.nextNonce()) {
+            return transfer.reasonCode() != null;
+        }
+        Offer offer = offers.get(transfer.id());
+        if (offer == null || !offer.transaction().equals(transaction.id())) {
+            offers.put(transfer.id(), new Offer(transaction.id(), view.height()));
+            return false;
+        }
+        return view.height() - offer.height() >= PATIENCE_BLOCKS;
+    }
+
+    private static boolean onlyUsesNonce(Transfer transfer) {
+        return transfer.kind().equals(Transfer.MEND) || transfer.isBeingCancelled();
+    }
+
+    /** Fills the gaps and raises the fees; returns what is to be delivered. */
+    List<Transfer> unblock(Ledger ledger, PublicKey sender, AccountView view, Blockage blockage, FeesView fees) {
+        Lane lane = ledger.lane(sender);
+        List<Transfer> deliver = new ArrayList<>();
+        for (Transfer transfer : stalled(lane, view)) {
+            raise(ledger, lane, transfer, view, fees).ifPresent(deliver::add);
+        }
+        ledger.commit();
+        deliver.addAll(fill(ledger, lane, sender, view, blockage.gaps(), fees));
+        return deliver;
+    }
+
+    private static Optional<Transfer> raise(
+            Ledger ledger, Lane lane, Transfer transfer, AccountView view, FeesView fees) {
+        long asked = asked(fees);
+        long most = most(fees, view, lane.promisedToOthers(transfer, view.nextNonce()));
+        long least = Changes.leastFee(transfer);
+        if (asked <= transfer.highestFee()) {
+            return Optional.empty();
+        }
+        if (least > most) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "nodes ask {0} mon for transfer {1}, which offers {2}; more than {3} is not offered",
+                    asked,
+                    transfer.id(),
+                    transfer.highestFee(),
+                    most);
+            return Optional.empty();
+        }
+        Amount fee = Amount.ofMon(Math.clamp(asked, least, most));
+        Order nothing = new Order(
+                transfer.sender(), Amount.ofMon(1), fee, transfer.order().validUntil(), "");
+        try {
+            return Optional.of(ledger.resign(
+                    transfer,
+                    nothing,
+                    Transition.WALLET,
+                    "the fee was raised to " + fee + " because the transaction was not mined"));
+        } catch (VaultLockedException e) {
+            LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits for somebody who unlocks", transfer.id());
+        } catch (VaultException e) {
+            LOG.log(System.Logger.Level.WARNING, "the fee of transfer " + transfer.id() + " could not be raised", e);
+        }
+        return Optional.empty();
+    }
+
+    private static List<Transfer> fill(
+            Ledger ledger, Lane lane, PublicKey sender, AccountView view, Set<Long> lasting, FeesView fees) {
+        List<Transition> fillers = new ArrayList<>();
+        List<Transfer> underWay = lane.underWay();
+        List<Long> gaps = underWay.isEmpty()
+                ? List.of()
+                : lane.gaps(view).stream().filter(lasting::contains).toList();
+        for (long gap : gaps) {
+            long most = most(fees, view, lane.promised(view.nextNonce()));
+            Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(asked(fees), most)));
+            LOG.log(System.Logger.Level.WARNING, "nonce {0} of {1} is missing and is filled", gap, sender);
+            fillers.add(new Transition(
+                    ledger.mend(underWay.getLast(), gap, fee),
+                    Transition.WALLET,
+                    "later transfers of this account wait for a nonce that none has",
+                    null));
+        }
+        return ledger.commitRequested(fillers);
+    }
+
+    /** What nodes ask for a transfer without a memo that is to be mined soon. */
+    private static long asked(FeesView fees) {
+        return fees.estimates().stream()
+                .filter(estimate -> estimate.urgency().equals(URGENCY))
+                .mapToLong(FeesView.FeeEstimateView::transferFee)
+                .reduce(fees.minimumFee(), Math::max);
+    }
+
+    /** As much as the account has left beside its other transfers, up to the limit. */
+    private static long most(FeesView fees, AccountView view, long promised) {
+        long limit = Math.max(MAX_FEE, Math.min(fees.minimumFee(), Long.MAX_VALUE / MAX_MINIMUMS) * MAX_MINIMUMS);
+        return Math.min(limit, view.balance() - Math.min(view.balance(), promised) - 1);
+    }
+}

@@ -1,0 +1,210 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodeUnavailableException;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Looks after transfers that do not move by themselves: takes up again what a stop of the wallet interrupted, brings
+ * transactions again that a node lost, unblocks accounts, and ends what can never be mined. For one thread.
+ */
+final class StalledTransferCheck {
+
+    /** Senders in a row whose account the node does not tell, behind which it is taken for lost. */
+    private static final int MAX_UNANSWERED = 3;
+
+    private final TransferWriter desk;
+    private final Consumer<List<Transfer>> courier;
+    private final int confirmations;
+    private final Heartbeat heartbeat;
+    private final FailureLog failures = new FailureLog(StalledTransferCheck.class);
+
+    /** Heights at which nonces were first seen used by others. Counted anew after a restart, which only delays an end. */
+    private final Map<TransferId, Long> displacedAt = new HashMap<>();
+
+    private final NonceGapFiller unblocker = new NonceGapFiller();
+
+    StalledTransferCheck(
+            TransferWriter desk, Consumer<List<Transfer>> courier, int confirmations, Heartbeat heartbeat) {
+        this.desk = desk;
+        this.courier = courier;
+        this.confirmations = confirmations;
+        this.heartbeat = heartbeat;
+    }
+
+    /** Looks after every lane that has open transfers. A lane that fails is left to the next round and stops no other. */
+    void lookAfter(Network network, ChainReader chain, ChainFollower follower) {
+        List<PublicKey> senders = WriterReplies.await(desk.with(network.hash(), Ledger::busySenders));
+        int unanswered = 0;
+        for (PublicKey sender : senders) {
+            heartbeat.beat();
+            try {
+                lookAfter(network, chain, follower, sender);
+                unanswered = 0;
+            } catch (UnknownHistoryException e) {
+                // A node that joined from a snapshot cannot tell whether they were paid.
+                failures.log("transfers of " + sender + " keep their state: " + e.getMessage());
+            } catch (NodeUnavailableException e) {
+                unanswered++;
+                if (unanswered == MAX_UNANSWERED) {
+                    throw e;
+                }
+            } catch (RuntimeException e) {
+                failures.log(
+                        "the transfers of " + sender + " could not be looked after; the next round tries again", e);
+            }
+        }
+        Set<TransferId> open = WriterReplies.await(desk.with(network.hash(), Ledger::openIds));
+        displacedAt.keySet().retainAll(open);
+        unblocker.retain(senders, open);
+    }
+
+    private void lookAfter(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
+        AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
+        List<Transfer> displaced = new ArrayList<>();
+        courier.accept(WriterReplies.await(
+                desk.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
+        unblock(network, chain, sender, view);
+        displaced.forEach(transfer -> conclude(network, chain, transfer));
+    }
+
+    /** Nodes are asked for their fees only where something is to be paid. */
+    private void unblock(Network network, ChainReader chain, PublicKey sender, AccountView view) {
+        NonceGapFiller.Blockage blockage = WriterReplies.await(
+                desk.with(network.hash(), ledger -> unblocker.find(ledger.lane(sender), sender, view)));
+        if (!blockage.isNone()) {
+            FeesView fees = chain.fees();
+            courier.accept(WriterReplies.await(
+                    desk.with(network.hash(), ledger -> unblocker.unblock(ledger, sender, view, blockage, fees))));
+        }
+    }
+
+    /** Asks once more before a transfer is given up: a payment that is on the chain must never be called replaced. */
+    private void conclude(Network network, ChainReader chain, Transfer displaced) {
+        Optional<Place> place = Place.of(displaced, chain);
+        WriterReplies.await(desk.with(network.hash(), ledger -> {
+            Transfer current = ledger.current(displaced.id());
+            // What was changed meanwhile has a transaction that the node was not asked about: the next round asks.
+            if (current != null && current.version() == displaced.version()) {
+                conclude(ledger, current, place);
+                ledger.commit();
+                displacedAt.remove(displaced.id());
+            }
+            return true;
+        }));
+    }
+
+    private static void conclude(Ledger ledger, Transfer transfer, Optional<Place> place) {
+        if (place.isPresent()) {
+            Node.BlockPosition found = place.get().position();
+            BlockEntry.mined(ledger, transfer, place.get().transaction(), found.height(), found.hash());
+        } else if (transfer.isBeingCancelled()) {
+            ledger.end(
+                    transfer,
+                    TransferState.REPLACED,
+                    Changes.CANCELLED,
+                    "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
+        } else {
+            ledger.end(
+                    transfer,
+                    TransferState.REPLACED,
+                    "nonce-used",
+                    "another transaction of this account, not made by this wallet, used nonce " + transfer.nonce()
+                            + ": somebody else holds the same key; ask again for this transfer");
+        }
+    }
+
+    /** On the desk's thread. */
+    private List<Transfer> lane(
+            Ledger ledger, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
+        Lane lane = ledger.lane(sender);
+        lane.learn(view);
+        List<Transfer> deliver = new ArrayList<>(ledger.sign(lane.reserved()));
+        deliver.addAll(ledger.advance(lane.waiting()));
+        // What the chain says counts once the wallet has looked through the very block that it is said of.
+        if (follower.hasFollowed(view.height(), view.block())) {
+            lane.underWay().forEach(transfer -> endDead(ledger, transfer, view, displaced));
+            lane.waiting().stream()
+                    .filter(transfer -> transfer.isHeld() && !ledger.takenOver().isUnsearched(transfer))
+                    .forEach(transfer -> endUnpaid(ledger, transfer, view));
+            ledger.commit();
+        }
+        for (Transfer transfer : lane.underWay()) {
+            Long nonce = transfer.nonce();
+            if (nonce != null
+                    && nonce >= view.nextNonce()
+                    && (isSigned(transfer) || nonce >= view.pendingNextNonce() || isReplacement(transfer))) {
+                deliver.add(transfer);
+            }
+        }
+        return deliver.stream().distinct().toList();
+    }
+
+    private static boolean isSigned(Transfer transfer) {
+        return transfer.state() == TransferState.SIGNED;
+    }
+
+    /**
+     * Whether it is to take the place of an earlier transaction. The account's view does not tell which of them a node has, and
+     * one that was down when the others replaced it may still have the earlier one: so it is brought until it is mined.
+     */
+    private static boolean isReplacement(Transfer transfer) {
+        Transaction transaction = transfer.transaction();
+        return transaction != null
+                && !transfer.former().isEmpty()
+                && transfer.former().stream()
+                        .allMatch(
+                                former -> former.fee().mon() < transaction.fee().mon());
+    }
+
+    /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
+    private void endDead(Ledger ledger, Transfer transfer, AccountView view, List<Transfer> displaced) {
+        Long nonce = transfer.nonce();
+        long validUntil = transfer.order().validUntil();
+        if (nonce == null) {
+            return;
+        }
+        if (nonce >= view.nextNonce()) {
+            displacedAt.remove(transfer.id());
+            if (validUntil != 0 && view.height() >= validUntil + confirmations) {
+                ledger.end(
+                        transfer,
+                        TransferState.EXPIRED,
+                        "expired",
+                        "it was valid up to height " + validUntil + "; the chain stands at " + view.height());
+            }
+            return;
+        }
+        long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
+        if (view.height() - since + 1 >= confirmations) {
+            displaced.add(transfer);
+        }
+    }
+
+    /** Held, and the chain passed the last height at which anybody could have paid it. */
+    private void endUnpaid(Ledger ledger, Transfer held, AccountView view) {
+        long validUntil = held.order().validUntil();
+        if (validUntil != 0 && view.height() >= validUntil + confirmations) {
+            ledger.end(
+                    held,
+                    TransferState.EXPIRED,
+                    "expired",
+                    "it was restored from a backup, was valid up to height " + validUntil
+                            + ", and no block up to height " + view.height() + " pays it");
+        }
+    }
+}
