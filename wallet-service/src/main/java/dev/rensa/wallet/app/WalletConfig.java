@@ -32,6 +32,9 @@ public interface WalletConfig {
     /** The only network that is served, as block 0's hash; whichever the nodes are of when it is left out. */
     Optional<String> networkHash();
 
+    /** URL of the explorer as a browser reaches it. With it, the page links payments to the explorer. */
+    Optional<URI> explorerUrl();
+
     /** Where the database and, without another secret, the generated master secret are kept. */
     @WithDefault("data")
     Path dataDir();
