@@ -1,5 +1,7 @@
 # The commands: what a person does with the network as a whole.
 
+FAUCET_ADDRESS=rns1p5az389tn2d5l9mxleq5upam5az80zvpaledj7pxm42es556alhtqd0av5m
+
 network_up() {
     local began running name
     running=$(process_running)
@@ -82,8 +84,18 @@ network_show_urls() {
         printf '  %-10s %s\n' "$name" "$(service_url "$name")"
     done
     say
-    [ "$lab" = 0 ] || say "The lab is enabled: $(service_url explorer)/lab"
-    say "Open $(service_url wallet) and $(service_url explorer), or run ./rensa demo. ./rensa down stops the network."
+    say "./rensa demo plays a payment, a crash and a recovery. ./rensa down stops the network."
+    [ "$lab" = 0 ] || say "Break the network on purpose in the lab: $(service_url explorer)/lab"
+    if network_has_faucet; then
+        say "Open the wallet, press Get 10 test coins, and watch them travel in the explorer."
+    else
+        say "Open the wallet, make a payment, and watch it travel in the explorer."
+    fi
+}
+
+# The development network and the networks of --quorum give coins to the faucet's well-known account.
+network_has_faucet() {
+    [ -z "$(genesis_file)" ] || grep -q "$FAUCET_ADDRESS" "$(genesis_file)"
 }
 
 # What speaks JSON is Java; the shell only hands over where the network is.

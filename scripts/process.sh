@@ -88,6 +88,10 @@ process_start() {
             ;;
         *) set -- -Xmx256m -XX:+UseSerialGC "$@" "-Drensa.$name.nodes=$(service_node_urls)" ;;
     esac
+    case $name in
+        wallet) set -- "$@" "-Drensa.wallet.explorer-url=$(service_url explorer)" ;;
+        explorer) set -- "$@" "-Drensa.explorer.wallet-url=$(service_url wallet)" ;;
+    esac
     (
         # Ctrl+C reaches all programs of a terminal, and is to end the waiting only. Java leaves an ignored signal ignored.
         trap '' INT

@@ -61,7 +61,7 @@ settings_check_number() {
 
 # Reads up's options over what stands already. Sets build=no for --no-build.
 settings_parse() {
-    local option
+    local option lab_chosen=no
     build=yes
     quorum=
     genesis=
@@ -73,7 +73,7 @@ settings_parse() {
                 continue
                 ;;
             --lab | --no-lab)
-                lab=1
+                lab=1 lab_chosen=yes
                 [ "$1" = --lab ] || lab=0
                 shift
                 continue
@@ -105,7 +105,18 @@ settings_parse() {
         esac
         shift 2
     done
+    [ "$lab_chosen" = yes ] || settings_default_lab
     settings_check
+}
+
+# A new network with test coins has the lab. A network of your own has it only on request.
+settings_default_lab() {
+    [ -z "$(genesis_file)" ] || return 0
+    if [ -n "$genesis" ]; then
+        lab=0
+    elif [ ! -e "$settings_file" ]; then
+        lab=1
+    fi
 }
 
 settings_check() {

@@ -73,6 +73,9 @@ public interface ExplorerConfig {
     /** Names for addresses, by which they are found and shown. */
     Map<String, String> labels();
 
+    /** Address of the wallet as browsers reach it. The menu links to it. */
+    Optional<URI> walletUrl();
+
     /**
      * Transactions of which it is remembered what became of them on each node, 0 to 1,000,000; about 1 KiB each with three
      * nodes. 0: nodes are not asked to tell of transactions at all.
