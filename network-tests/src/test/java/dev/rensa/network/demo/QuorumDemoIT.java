@@ -76,6 +76,6 @@ class QuorumDemoIT {
         assertThat(rensa.run("up", "--quorum", "3", "--no-build").output()).contains("another number of validators");
 
         assertThat(rensa.run("down").exitCode()).isZero();
-        assertThat(rensa.run("node", "verify", "node-1").output()).contains("The store is sound");
+        assertThat(rensa.run("node", "verify", "node-1").output()).contains("The store is consistent");
     }
 }

@@ -162,7 +162,7 @@ class ImagesIT {
                 "RENSA_DATA_DIR=/tmp/data",
                 image("node"),
                 "verify");
-        assertThat(verify.errors() + verify.output()).contains("There is no node's data in /tmp/data");
+        assertThat(verify.errors() + verify.output()).contains("There is no node data in /tmp/data");
         assertThat(verify.exitCode()).isEqualTo(1);
     }
 
@@ -184,7 +184,7 @@ class ImagesIT {
                     "JAVA_TOOL_OPTIONS=-XX:AOTMode=on " + chartsFlags("node"),
                     "rensa/node:" + CACHED_TAG,
                     "verify");
-            assertThat(verify.errors() + verify.output()).contains("There is no node's data in /tmp/data");
+            assertThat(verify.errors() + verify.output()).contains("There is no node data in /tmp/data");
             assertThat(verify.exitCode()).isEqualTo(1);
         }
     }

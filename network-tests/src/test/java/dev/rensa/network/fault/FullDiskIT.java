@@ -74,7 +74,7 @@ class FullDiskIT {
                 assertThat(node.awaitEnd(BOUND)).isEqualTo(1);
             }
             assertThat(Files.readString(node.log()))
-                    .contains("the disk is full. Make room and start the node again; nothing confirmed is lost");
+                    .contains("the disk is full. Free some space and start the node again; no confirmed data is lost");
 
             Files.delete(ballast());
             node.start();

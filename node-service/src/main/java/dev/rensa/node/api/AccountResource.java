@@ -34,7 +34,7 @@ public class AccountResource implements AccountApi {
         if (chain.isImporting()) {
             throw new ProblemException(
                     RejectionReason.NOT_READY,
-                    "this node is still taking over the accounts of a snapshot (see /status): ask another one");
+                    "this node is still importing the accounts of a snapshot (see /status): use another node");
         }
         ChainView.AccountAtHead atHead = chain.accountAtHead(key);
         // What waits may lag a block behind the account for an instant; a nonce that it has used stays used.
@@ -66,17 +66,14 @@ public class AccountResource implements AccountApi {
         long interval = chain.genesis().checkpointInterval();
         throw new ProblemException(
                 RejectionReason.NOT_READY,
-                "no state is kept to prove from: a state is committed to one interval (" + interval
-                        + " blocks) later, and a node that was stopped keeps what it can still take its accounts back"
-                        + " to. Ask again after the next two checkpoints");
+                "no state is available for a proof: a header commits to a state one interval (" + interval + " blocks) later, and a restarted node keeps only the states that it can restore. Try " + "again after the next two checkpoints");
     }
 
     private static AccountProofView view(Address address, CommittedState committed, CheckpointState.Proving proving) {
         AccountProof proof = proving.proof()
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.SIZE_LIMIT,
-                        "the absence of this account is proved by the " + proving.inBucket()
-                                + " accounts beside it; an answer shows at most " + CheckpointState.MAX_SHOWN));
+                        "proving the absence of this account needs the " + proving.inBucket() + " accounts of its bucket; a response contains at most " + CheckpointState.MAX_SHOWN));
         AccountState account =
                 proof instanceof AccountProof.Present present ? present.account() : AccountState.absent(address.key());
         return AccountProofView.of(address, account, committed.state().height(), committed.header(), proof);

@@ -34,8 +34,7 @@ class AdminGuard {
         }
         return RequestOrigin.of(request).isOfThisMachine()
                 ? null
-                : refuse("this call needs an admin key, and this node has none (rensa.admin-key): it answers on the"
-                        + " node's own machine alone, and nobody through a proxy");
+                : refuse("this call needs an admin key, and this node has none (rensa.admin-key): it accepts the" + " call only from its own machine, and not through a proxy");
     }
 
     private static @Nullable Response checkKey(String expected, @Nullable String given) {

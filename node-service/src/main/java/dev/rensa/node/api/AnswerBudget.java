@@ -67,7 +67,7 @@ class AnswerBudget {
                 routing,
                 HttpProblems.of(new Rejection(
                         RejectionReason.NOT_READY,
-                        "as many large answers as there is memory for are on their way; repeat it in a second")));
+                        "the memory for large responses is in use; try again in a second")));
     }
 
     private static long millis() {

@@ -73,8 +73,7 @@ class BodyBudget {
     static Rejection noRoom() {
         return new Rejection(
                 RejectionReason.NOT_READY,
-                "other requests' bodies take the memory that there is for them (twice " + RouteProblems.MAX_BODY_SETTING
-                        + ", of which one address has half); repeat it in a second");
+                "the memory for request bodies is in use (twice " + RouteProblems.MAX_BODY_SETTING + ", at most half of it per address); try again in a second");
     }
 
     /** Whose a body is; null for this machine, which is everybody on it. */

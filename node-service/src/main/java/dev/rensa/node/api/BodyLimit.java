@@ -75,7 +75,7 @@ public class BodyLimit implements ReaderInterceptor {
             if (limit != null && read > limit.bytes()) {
                 throw refused(new Rejection(
                         RejectionReason.BODY_TOO_LARGE,
-                        "the body has more bytes than this node reads: " + limit.setting() + " is " + limit.bytes()));
+                        "the request body is too large: " + limit.setting() + " is " + limit.bytes()));
             }
             if (body != null && !body.arrived(more)) {
                 routing.response().putHeader(HttpHeaders.RETRY_AFTER, BodyBudget.RETRY_SECONDS);

@@ -50,14 +50,11 @@ class BrowserGuard {
     Optional<String> judge(RequestOrigin origin) {
         if (origin.lostPortAtProxy()) {
             return Optional.of(
-                    "the proxy before this node dropped the port from the Host header, so the page looks like one of"
-                            + " another origin: let the proxy pass on the whole header (nginx: proxy_set_header Host"
-                            + " $http_host)");
+                    "the proxy in front of this node dropped the port from the Host header, so the page " + "appears to have another origin: configure the proxy to forward the whole header " + "(nginx: proxy_set_header Host $http_host)");
         }
         if (origin.isOfForeignPage()) {
             return Optional.of(
-                    "this call comes from a web page of another origin than this node's own: call the node itself,"
-                            + " without an Origin header");
+                    "this call comes from a web page of another origin: call the node directly, without an " + "Origin header");
         }
         return judgeName(origin);
     }
@@ -65,8 +62,7 @@ class BrowserGuard {
     private Optional<String> judgeName(RequestOrigin origin) {
         if (origin.isUnderForeignName(settings.allowedHosts())) {
             return Optional.of(
-                    "this call comes from this machine, but under a name (Host) that is not this machine's: use"
-                            + " localhost, or add the name to rensa.api.allowed-hosts");
+                    "this call comes from this machine, but its Host header is not a name of this machine: " + "use localhost, or add the name to rensa.api.allowed-hosts");
         }
         return Optional.empty();
     }

@@ -161,7 +161,7 @@ public class ChainResource implements ChainApi {
 
     private BlockHash canonicalHash(long height) {
         return chain.canonicalHash(height)
-                .orElseThrow(() -> RequestChecks.notFound("the chain was reorganised meanwhile: ask again"));
+                .orElseThrow(() -> RequestChecks.notFound("the chain was reorganised during the request: try again"));
     }
 
     private Block find(String name) {
@@ -175,7 +175,7 @@ public class ChainResource implements ChainApi {
         if (HASH.matcher(name).matches()) {
             return body(BlockHash.fromHex(name));
         }
-        throw RequestChecks.malformed("a block is named by its hash (64 hexadecimal digits), its height, or `tip`");
+        throw RequestChecks.malformed("a block is identified by its hash (64 hexadecimal digits), its height, or `tip`");
     }
 
     private ProblemException aboveTip(long height) {

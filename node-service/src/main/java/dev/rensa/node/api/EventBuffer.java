@@ -97,7 +97,7 @@ final class EventBuffer {
     Entry get(long number) {
         Entry entry = ring[slot(number)];
         if (entry == null || entry.number() != number) {
-            throw new IllegalArgumentException("event " + number + " is not here");
+            throw new IllegalArgumentException("event " + number + " is not in the buffer");
         }
         return entry;
     }

@@ -129,7 +129,7 @@ public class EventStream {
         if (feeds.size() >= limits.maxClients()) {
             throw new ProblemException(
                     RejectionReason.NOT_READY,
-                    "as many clients listen as may: rensa.api.max-event-clients is " + limits.maxClients());
+                    "too many event clients: rensa.api.max-event-clients is " + limits.maxClients());
         }
         return subscriber -> {
             EventFeed feed = new EventFeed(types, subscriber, this::next, disconnect, this::left, clock.millis());
@@ -242,7 +242,7 @@ public class EventStream {
         try {
             publication.events().get().forEach(event -> add(publication.type(), event.name(), text(event)));
         } catch (RuntimeException e) {
-            LOG.error("An event cannot be told; clients are told of a gap", e);
+            LOG.error("Could not publish an event; clients receive a gap event", e);
             overloaded.set(true);
         }
     }
@@ -286,7 +286,7 @@ public class EventStream {
         try {
             return json.writeValueAsString(event);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an event is always JSON", e);
+            throw new IllegalStateException("could not write an event as JSON", e);
         }
     }
 }

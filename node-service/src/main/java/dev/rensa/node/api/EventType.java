@@ -30,9 +30,7 @@ public enum EventType {
             types.add(Arrays.stream(values())
                     .filter(type -> type.text().equals(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> RequestChecks.malformed("`types` must be some of "
-                            + Arrays.stream(values()).map(EventType::text).collect(Collectors.joining(", "))
-                            + ", with commas between them")));
+                    .orElseThrow(() -> RequestChecks.malformed("`types` must be a comma-separated list of " + Arrays.stream(values()).map(EventType::text).collect(Collectors.joining(", ")))));
         }
         return types;
     }

@@ -33,7 +33,7 @@ public class EventsResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @APIResponse(
             responseCode = "200",
-            description = "Events until the client leaves",
+            description = "A stream of events that lasts until the client disconnects",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,

@@ -30,7 +30,7 @@ final class HttpProblems {
         String accepted = Routes.accepted(method, path);
         String answered = Routes.answered(method, path);
         if (status == 405 && !allowed.isEmpty()) {
-            return response(Problem.of(405, "method-not-allowed", "this path answers to " + allowed))
+            return response(Problem.of(405, "method-not-allowed", "this path supports " + allowed))
                     .header(HttpHeaders.ALLOW, allowed)
                     .build();
         }
@@ -41,7 +41,7 @@ final class HttpProblems {
                     .build();
         }
         if (status == 406 && !answered.isEmpty()) {
-            return response(Problem.of(406, "not-acceptable", "Accept must admit one of these: " + answered))
+            return response(Problem.of(406, "not-acceptable", "Accept must include one of these: " + answered))
                     .build();
         }
         return response(of(status)).build();
@@ -49,21 +49,20 @@ final class HttpProblems {
 
     static Problem of(int status) {
         return switch (status) {
-            case 404 -> of(new Rejection(RejectionReason.NOT_FOUND, "there is nothing at this path; see /q/openapi"));
+            case 404 -> of(new Rejection(RejectionReason.NOT_FOUND, "this path does not exist; see /q/openapi"));
             case 405 ->
-                Problem.of(405, "method-not-allowed", "this path does not answer to that method; see /q/openapi");
-            case 406 -> Problem.of(406, "not-acceptable", "nothing here comes in a media type that Accept names");
+                Problem.of(405, "method-not-allowed", "this path does not support that method; see /q/openapi");
+            case 406 -> Problem.of(406, "not-acceptable", "this path produces none of the media types in the Accept header");
             case 413 ->
                 of(new Rejection(
                         RejectionReason.BODY_TOO_LARGE,
-                        "the body is larger than this node reads (quarkus.http.limits.max-body-size,"
-                                + " rensa.api.max-transaction-body for a single transaction)"));
+                        "the request body is too large (quarkus.http.limits.max-body-size, " + "rensa.api.max-transaction-body for a single transaction)"));
             case 415 ->
                 Problem.of(
                         415,
                         "unsupported-media-type",
-                        "the Content-Type is not one that this path reads; see /q/openapi");
-            case 503 -> of(new Rejection(RejectionReason.NOT_READY, "the node cannot answer at the moment"));
+                        "this path does not support the Content-Type; see /q/openapi");
+            case 503 -> of(new Rejection(RejectionReason.NOT_READY, "the node is temporarily unavailable"));
             default ->
                 status >= 500
                         ? of(new Rejection(

@@ -26,7 +26,7 @@ final class JsonProblems {
             case JsonMappingException mapping
             when mapping.getCause() instanceof ProblemException problem -> problem.rejection();
             case UnrecognizedPropertyException unknown ->
-                malformed("the field `" + printable(unknown.getPropertyName()) + "` is not known here");
+                malformed("the field `" + printable(unknown.getPropertyName()) + "` is unknown");
             case MismatchedInputException mismatched -> wrongValue(mismatched, mismatched.getTargetType());
             case JsonMappingException mapping
             when mapping.getCause() instanceof InputCoercionException -> tooLarge(field(mapping));
@@ -49,13 +49,13 @@ final class JsonProblems {
                     + (AMOUNTS.contains(field) ? " of mon, without fraction and without quotes" : ""));
         }
         return malformed("the field `" + field + "` must be a "
-                + (e instanceof InvalidFormatException || type == String.class ? "text" : "value of another kind"));
+                + (e instanceof InvalidFormatException || type == String.class ? "text" : "value of another type"));
     }
 
     private static Rejection tooLarge(String field) {
         return AMOUNTS.contains(field)
-                ? new Rejection(RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` is beyond 2^63 - 1 mon")
-                : malformed("the field `" + field + "` is beyond 2^63 - 1");
+                ? new Rejection(RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` exceeds 2^63 - 1 mon")
+                : malformed("the field `" + field + "` exceeds 2^63 - 1");
     }
 
     private static String field(JsonMappingException e) {

@@ -59,7 +59,7 @@ public class LabResource implements LabApi {
     @Blocking
     public CompletionStage<LabView> disturbLink(String nodeKey, @Nullable LinkFaultRequest request) {
         if (request != null && request.nodeKeys() != null) {
-            throw RequestChecks.malformed("the path names the node: leave `nodeKeys` out");
+            throw RequestChecks.malformed("the path already identifies the node: omit `nodeKeys`");
         }
         return disturb(List.of(RequestChecks.nodeKey(nodeKey)), request);
     }
@@ -68,7 +68,7 @@ public class LabResource implements LabApi {
     @Blocking
     public CompletionStage<LabView> disturbLinks(@Nullable LinkFaultRequest request) {
         if (request == null || request.nodeKeys() == null) {
-            throw RequestChecks.malformed("`nodeKeys` is missing: whose links?");
+            throw RequestChecks.malformed("`nodeKeys` is missing: list the nodes whose links should change");
         }
         RequestChecks.inRange("length of nodeKeys", request.nodeKeys().size(), 1, Lab.MAX_FAULTS);
         return disturb(
@@ -81,7 +81,7 @@ public class LabResource implements LabApi {
 
     private CompletionStage<LabView> disturb(List<NodeKey> keys, @Nullable LinkFaultRequest request) {
         if (request == null) {
-            throw RequestChecks.malformed("the body is missing: what is to be done to the link?");
+            throw RequestChecks.malformed("the body is missing: describe the fault of the link");
         }
         LinkFault fault = fault(request);
         Long seconds = request.forSeconds();
@@ -101,11 +101,10 @@ public class LabResource implements LabApi {
                 request.seed() == null ? ThreadLocalRandom.current().nextLong(SEEDS) : request.seed());
         if (fault.isNone()) {
             throw RequestChecks.malformed(
-                    "nothing is asked for: name `cut`, `delayMillis`, `jitterMillis` or `lossPercent`, or heal with"
-                            + " DELETE");
+                    "no fault is given: set `cut`, `delayMillis`, `jitterMillis` or `lossPercent`, or heal " + "with DELETE");
         }
         if (fault.cut() && (fault.delayMillis() > 0 || fault.jitterMillis() > 0 || fault.lossPercent() > 0)) {
-            throw RequestChecks.malformed("a link that is cut has neither delay nor loss: leave them out");
+            throw RequestChecks.malformed("a cut link cannot have delay or loss: omit them");
         }
         return fault;
     }

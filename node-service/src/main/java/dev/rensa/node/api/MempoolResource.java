@@ -157,6 +157,6 @@ public class MempoolResource implements MempoolApi {
                 // Answered below, like all that no page ever named.
             }
         }
-        throw RequestChecks.malformed("`after` must be the `next` of the page before, as it was given");
+        throw RequestChecks.malformed("`after` must be the unchanged `next` value of the previous page");
     }
 }

@@ -29,9 +29,9 @@ final class ParameterDescriptions {
     private record Meaning(String text, Object example, Consumer<Schema> bounds) {}
 
     private static final Map<String, Meaning> MEANINGS = Map.ofEntries(
-            Map.entry("from", new Meaning("Lowest height of the page; the newest page without it", 0, from(0))),
-            Map.entry("offset", new Meaning("Entries to pass over", 0, from(0))),
-            Map.entry("limit", new Meaning("Most entries of the page", 20, from(1))),
+            Map.entry("from", new Meaning("Lowest height of the page; by default the newest page is returned", 0, from(0))),
+            Map.entry("offset", new Meaning("Number of entries to skip", 0, from(0))),
+            Map.entry("limit", new Meaning("Maximum number of entries in the page", 20, from(1))),
             Map.entry(
                     "block",
                     new Meaning(
@@ -40,11 +40,11 @@ final class ParameterDescriptions {
             Map.entry("address", new Meaning("An account's address", SOME_ADDRESS, like(ADDRESS))),
             Map.entry(
                     "sender",
-                    new Meaning("An account's address: its transactions alone, by nonce", SOME_ADDRESS, like(ADDRESS))),
+                    new Meaning("An account's address: lists only its transactions, ordered by nonce", SOME_ADDRESS, like(ADDRESS))),
             Map.entry(
                     "order",
                     new Meaning(
-                            "`fee`: highest fee a byte first; `arrival`: oldest first",
+                            "`fee`: highest fee per byte first; `arrival`: oldest first",
                             "arrival",
                             oneOf("fee", "arrival"))),
             Map.entry(
@@ -55,30 +55,30 @@ final class ParameterDescriptions {
                             oneOf("pending", "queued"))),
             Map.entry(
                     "after",
-                    new Meaning("`next` of the page before", "4711-61317", like("^[0-9]{1,18}(-[0-9]{1,18})?$"))),
+                    new Meaning("The `next` value of the previous page", "4711-61317", like("^[0-9]{1,18}(-[0-9]{1,18})?$"))),
             Map.entry(
                     "dryRun",
-                    new Meaning("Whether only to tell what would become of it; nothing is taken", true, schema -> {})),
+                    new Meaning("Only check the transaction and report the result; it is not added to the mempool", true, schema -> {})),
             Map.entry(
                     "nodeKey",
                     new Meaning("A node's key, 64 hexadecimal digits: `nodeKey` of its status", SOME_ID, like(HASH))),
             Map.entry(
                     "forSeconds",
                     new Meaning(
-                            "Seconds until it goes on by itself; never without it",
+                            "Seconds until mining resumes automatically; by default it stays stopped",
                             900,
                             between(1, MiningResource.MAX_REST_SECONDS))),
             Map.entry(
                     "types",
                     new Meaning(
-                            "Which events to tell, with commas between them; all without it",
+                            "Comma-separated event types; by default all",
                             "block,reorganisation",
                             like(
                                     "^(block|reorganisation|transaction|peer|validator)(,(block|reorganisation|transaction|peer|validator))*$"))),
             Map.entry(
                     "Last-Event-ID",
                     new Meaning(
-                            "Id of the last event seen: the stream goes on after it",
+                            "Id of the last event seen: the stream resumes after it",
                             "1767225600000-42",
                             schema -> {})));
 

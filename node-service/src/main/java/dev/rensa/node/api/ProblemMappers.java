@@ -77,10 +77,10 @@ class ProblemMappers {
     @ServerExceptionMapper
     Response map(Exception e) {
         if (isOfTheConnection(e)) {
-            LOG.debug("A client went away before its request ended", e);
+            LOG.debug("A client disconnected before its request ended", e);
             return HttpProblems.response(HttpProblems.of(400)).build();
         }
-        failures.error(() -> "A request failed for a reason of ours", e);
+        failures.error(() -> "A request failed with an internal error", e);
         return HttpProblems.response(new Rejection(
                 RejectionReason.INTERNAL_ERROR, "the node failed to answer this request; its log says why"));
     }

@@ -50,7 +50,7 @@ public class QuorumResource implements QuorumApi {
         }
         TransactionPosition position = chain.position(id)
                 .orElseThrow(
-                        () -> RequestChecks.notFound("no final block that this node knows holds transaction " + id));
+                        () -> RequestChecks.notFound("this node knows no final block that contains transaction " + id));
         Block block = chain.block(position.block())
                 .orElseThrow(() -> RequestChecks.notFound("this node has no body of block " + position.height()));
         return validators
@@ -58,6 +58,6 @@ public class QuorumResource implements QuorumApi {
                 .map(Receipt::toDocument)
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.NOT_READY,
-                        "this node lacks the proof for block " + position.height() + " still: ask again"));
+                        "this node does not have the proof for block " + position.height() + " yet: try again"));
     }
 }

@@ -14,16 +14,16 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 final class StatusDescriptions {
 
     private static final Map<Integer, String> MEANINGS = Map.of(
-            400, "What cannot be read, such as `malformed-request` or `invalid-address`",
+            400, "The request is invalid, for example `malformed-request` or `invalid-address`",
             403, "`foreign-origin`, and for administrative calls `admin-key-required`",
             404, "`not-found`, and for blocks `below-snapshot-base`: this node joined from a snapshot above them",
-            406, "`not-acceptable`: `Accept` admits none of the media types",
-            409, "The state is another than the request expects, such as `nonce-too-low` or `lab-off`",
+            406, "`not-acceptable`: `Accept` includes none of the media types",
+            409, "The request conflicts with the current state, for example `nonce-too-low` or `lab-off`",
             413, "`body-too-large` or `size-limit`",
-            415, "`unsupported-media-type`: the header `Accept` names the right ones",
-            422, "A rule of the network speaks against it, such as `insufficient-funds` or `invalid-signature`",
-            429, "A limit of this node for one sender: `sender-limit` or `nonce-too-far-ahead`",
-            503, "`not-ready` or `storage-failure`: ask again later, or another node");
+            415, "`unsupported-media-type`: the header `Accept` lists the supported types",
+            422, "The request breaks a rule of the network, for example `insufficient-funds` or " + "`invalid-signature`",
+            429, "The sender has reached a limit of this node: `sender-limit` or `nonce-too-far-ahead`",
+            503, "`not-ready` or `storage-failure`: try again later, or use another node");
 
     /** Every call can end with these. */
     private static final List<Integer> ALWAYS = List.of(403, 406, 503);
@@ -78,7 +78,7 @@ final class StatusDescriptions {
 
     private static Header retryAfter() {
         return OASFactory.createHeader()
-                .description("Seconds to wait, where that is known")
+                .description("Seconds to wait, if known")
                 .schema(OASFactory.createSchema().addType(SchemaType.INTEGER));
     }
 }

@@ -65,8 +65,7 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
                             new Rejection(
                                     e.rejection().reason(),
                                     e.rejection().detail()
-                                            + ". Where the next transaction begins cannot be told: nothing from here on"
-                                            + " was read"));
+                                            + ". The start of the next transaction is unknown, so the rest of the batch was not read"));
                     break;
                 }
                 batch.reject(index, e.rejection());
@@ -87,7 +86,7 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
         } catch (JsonProcessingException e) {
             reject(index, JsonProblems.of(e));
         } catch (IOException e) {
-            throw new IllegalStateException("an array can always be read", e);
+            throw new IllegalStateException("could not read from a byte array", e);
         }
     }
 

@@ -37,7 +37,7 @@ final class TransactionRequests {
     /** Reads the JSON form. */
     static Transaction ofJson(@Nullable TransactionRequest request, String addressPrefix) {
         if (request == null) {
-            throw RequestChecks.malformed("the body is empty: a transaction is wanted");
+            throw RequestChecks.malformed("the body is empty: expected a transaction");
         }
         if (request.raw() != null) {
             return ofRaw(request, request.raw());
@@ -72,7 +72,7 @@ final class TransactionRequests {
                         request.signature())
                 .allMatch(Objects::isNull);
         if (!alone) {
-            throw RequestChecks.malformed("`raw` holds the whole transaction: no other field may stand beside it");
+            throw RequestChecks.malformed("`raw` contains the whole transaction: no other field is allowed with it");
         }
         try {
             return ofBytes(HexFormat.of().parseHex(raw));
@@ -110,7 +110,7 @@ final class TransactionRequests {
     private static Amount fee(long mon) {
         if (mon < 0) {
             throw new ProblemException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the fee must not be negative, as " + mon + " is");
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the fee must not be negative, got " + mon);
         }
         return Amount.ofMon(mon);
     }

@@ -44,7 +44,7 @@ public class TransactionResource implements TransactionApi {
         TransactionId id = RequestChecks.transactionId(text);
         TransactionPosition position = chain.position(id)
                 .orElseThrow(() -> mempool.contains(id)
-                        ? RequestChecks.notFound("transaction " + id + " is not mined yet, so no block proves it")
+                        ? RequestChecks.notFound("transaction " + id + " is not mined yet, so it has no proof")
                         : unknown(id));
         Block block = chain.block(position.block()).orElseThrow(() -> unknown(id));
         MerkleProof proof = MerkleTree.prove(

@@ -29,11 +29,9 @@ final class TransactionSentences {
                 ? "Nothing comes before it"
                 : (queue.orMore() ? "At least " : "") + count(queue.ahead(), "transaction") + " of "
                         + queue.bytesAhead() + " bytes come before it";
-        return "It can be mined. " + before + " by fee, so at the present load it comes in "
-                + (queue.blocks() == 1
+        return "It can be mined. " + before + " by fee, so at the current load it will be in " + (queue.blocks() == 1
                         ? "the next block."
-                        : "block " + queue.blocks() + " from now" + (queue.orMore() ? " or later." : "."))
-                + (queue.blocks() == 1 ? "" : " A replacement with a tenth more fee may come sooner (GET /fees).");
+                        : "block " + queue.blocks() + " from now" + (queue.orMore() ? " or later." : ".")) + (queue.blocks() == 1 ? "" : " A replacement with a 10% higher fee may be mined sooner (GET /fees).");
     }
 
     /** A reason beside the order of fees; empty when there is none. */
@@ -47,39 +45,34 @@ final class TransactionSentences {
         return " The newest block is " + ageMillis / 1_000 + " s old: "
                 + (genesis.quorum().isPresent()
                         ? "GET /validators says why."
-                        : "see whether anybody mines (`mining` in GET /status).");
+                        : "check that a node is mining (`mining` in GET /status).");
     }
 
     static String waiting(long nonce, Waiting waiting) {
         if (waiting.neededMon().isEmpty()) {
-            return "It waits for a transaction with nonce " + waiting.nonce()
-                    + " of its sender, which this node has not seen: send that one, or this transfer anew with nonce "
-                    + waiting.nonce() + ".";
+            return "It waits for a transaction with nonce " + waiting.nonce() + " of its sender, which this node has not seen: send that one, or sign this transfer " + "again with nonce " + waiting.nonce() + ".";
         }
         long needed = waiting.neededMon().getAsLong();
         return (waiting.nonce() == nonce
                         ? "It needs "
                         : "The sender's transaction with nonce " + waiting.nonce() + " needs ")
-                + needed + " mon, but " + waiting.availableMon() + " mon are available behind what is pending: "
-                + (needed - waiting.availableMon()) + " mon are lacking.";
+                + needed + " mon, but " + waiting.availableMon() + " mon are available after the pending transactions: " + (needed - waiting.availableMon()) + " mon are missing.";
     }
 
     static String validUntil(long lastHeight, long blocksLeft, long expectedBlocks) {
         String left = " It may be mined until height " + lastHeight + ": "
                 + (blocksLeft == 1 ? "the next block is the last one." : count(blocksLeft, "block") + " are left.");
-        return expectedBlocks > blocksLeft ? left + " At the present load that is too few." : left;
+        return expectedBlocks > blocksLeft ? left + " At the current load it will expire first." : left;
     }
 
     static String gone(Fate fate) {
-        return (fate.waited() ? "It waited here and left: " : "It was offered and not taken: ")
+        return (fate.waited() ? "It left the mempool: " : "It was rejected: ")
                 + fate.cause().detail() + " (" + fate.cause().reason().code() + ", "
                 + Instant.ofEpochMilli(fate.timeMillis()) + ").";
     }
 
     static String unknown(String networkId) {
-        return "This node has not seen it, or has forgotten it: it remembers for a while, and not beyond a restart,"
-                + " what left or was refused. Check the id and the network (this one is " + networkId
-                + "), ask another node, or send the transaction again: its nonce lets it be mined only once.";
+        return "This node has not seen it, or has forgotten it: dropped and rejected transactions are " + "remembered for a limited time, and not across restarts. Check the id and the network " + "(this one is " + networkId + "), ask another node, or send the transaction again: its nonce ensures that it is mined" + " only once.";
     }
 
     private static String count(long number, String thing) {

@@ -102,7 +102,7 @@ final class BlockMaker {
             CompletableFuture<Boolean> connected = new CompletableFuture<>();
             core.mined(block, outcome -> {
                 if (outcome instanceof BlockOutcome.Rejected(Rejection why, var _)) {
-                    refused.warn(() -> "A block that this node found is not taken: " + why);
+                    refused.warn(() -> "A block mined by this node was rejected: " + why);
                 }
                 connected.complete(outcome instanceof BlockOutcome.Connected);
             });
@@ -142,7 +142,7 @@ final class BlockMaker {
         try {
             return stage.toCompletableFuture().get(WRITER_BOUND_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the writer could not do what the miner asked for", e.getCause());
+            throw new IllegalStateException("the writer failed to run the miner's task", e.getCause());
         } catch (TimeoutException e) {
             throw new IllegalStateException("the writer did not answer the miner in time", e);
         }

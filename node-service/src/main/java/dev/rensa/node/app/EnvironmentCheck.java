@@ -41,13 +41,13 @@ final class EnvironmentCheck implements AutoCloseable {
 
     EnvironmentCheck(RunningNode node, Path dataDirectory) {
         this.logs = List.of(
-                log(() -> clock(node.core.clock()), 1, "Nothing is wrong with this node's clock any more"),
-                log(() -> writer(node.writer.busyMillis()), 1, "The disk answers again"),
-                log(() -> room(dataDirectory), 1, "There is enough room on the disk again"),
+                log(() -> clock(node.core.clock()), 1, "This node's clock is correct again"),
+                log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
+                log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
                 log(
                         () -> peers(node.transport.links().size(), node.search.candidates()),
                         LONELY_LOOKS,
-                        "This node is connected to others again"));
+                        "This node has peers again"));
     }
 
     private static ConditionLog log(Supplier<Optional<Trouble>> source, int patienceLooks, String over) {
@@ -68,7 +68,7 @@ final class EnvironmentCheck implements AutoCloseable {
             logs.forEach(ConditionLog::look);
         } catch (RuntimeException e) {
             // One that fails must not be the last.
-            LOG.error("The node's surroundings could not be looked at", e);
+            LOG.error("Could not check the clock, the disk and the peers", e);
         }
     }
 
@@ -82,15 +82,14 @@ final class EnvironmentCheck implements AutoCloseable {
                 : Optional.of(
                         new Trouble(
                                 "slow",
-                                "The node has been busy with one write for " + busyMillis / 1_000
-                                        + " s. The usual cause is a disk that does not answer. From 10 s on the node is not live."));
+                                "The node has been busy with one write for " + busyMillis / 1_000 + " s. The usual cause is a disk that does not respond. The liveness check fails after 10 s."));
     }
 
     private static Optional<Trouble> room(Path directory) {
         try {
             return room(directory, Files.getFileStore(directory).getUsableSpace());
         } catch (IOException e) {
-            return Optional.of(new Trouble("unknown", "The disk of " + directory + " cannot be asked: " + e));
+            return Optional.of(new Trouble("unknown", "Could not read the free space of " + directory + ": " + e));
         }
     }
 
@@ -99,8 +98,7 @@ final class EnvironmentCheck implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(new Trouble(
                         "full",
-                        "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20)
-                                + " MiB left. The node ends when it is full."));
+                        "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20) + " MiB left. The node stops when the disk is full."));
     }
 
     /** Only a node that knows of others misses them: one alone is a network too. */
@@ -113,8 +111,6 @@ final class EnvironmentCheck implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(new Trouble(
                         "lonely",
-                        "This node is connected to no other. It knows " + refusals.size()
-                                + " addresses; GET /peers says why each is no peer, for example: "
-                                + refusals.getFirst()));
+                        "This node has no peers. It knows " + refusals.size() + " addresses; GET /peers says why each is not connected, for example: " + refusals.getFirst()));
     }
 }

@@ -24,13 +24,11 @@ final class GenesisChoice {
         Genesis genesis = config.genesisFile().map(GenesisChoice::read).orElseGet(DevelopmentGenesis::get);
         if (config.production() && DevelopmentGenesis.isOpenToAll(genesis)) {
             throw new CannotStartException(
-                    "The development network's faucet key is known to everybody, so a node in production"
-                            + " (rensa.production=true) refuses it: name a genesis of your own in rensa.genesis-file.");
+                    "The development network's faucet key is public, so a node in production " + "(rensa.production=true) refuses it: set your own genesis in rensa.genesis-file.");
         }
         if (config.production() && config.lab().enabled()) {
             throw new CannotStartException(
-                    "The lab (rensa.lab.enabled) breaks links on purpose, so a node in production"
-                            + " (rensa.production=true) refuses it: leave one of the two out.");
+                    "The lab (rensa.lab.enabled) breaks links on purpose, so a node in production " + "(rensa.production=true) refuses it: disable one of the two settings.");
         }
         return genesis;
     }
@@ -40,12 +38,12 @@ final class GenesisChoice {
             return GenesisDocument.parse(Files.readString(file), Instant.now());
         } catch (CharacterCodingException e) {
             throw new CannotStartException(
-                    "The genesis file " + file + " (rensa.genesis-file) is refused: it is not a text in UTF-8.");
+                    "The genesis file " + file + " (rensa.genesis-file) is invalid: it is not UTF-8 text.");
         } catch (IOException e) {
             throw new CannotStartException("The genesis file " + file + " (rensa.genesis-file) cannot be read: " + e);
         } catch (InvalidGenesisException e) {
             throw new CannotStartException(
-                    "The genesis file " + file + " (rensa.genesis-file) is refused: " + e.getMessage() + ".");
+                    "The genesis file " + file + " (rensa.genesis-file) is invalid: " + e.getMessage() + ".");
         }
     }
 }

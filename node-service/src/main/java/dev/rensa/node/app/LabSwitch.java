@@ -24,7 +24,7 @@ final class LabSwitch implements LabControl {
 
     private static final Rejection OFF = new Rejection(
             RejectionReason.LAB_OFF,
-            "this node has no lab: start it with rensa.lab.enabled=true, on a network that may be broken");
+            "the lab is disabled on this node: start it with rensa.lab.enabled=true, on a test " + "network only");
 
     private static final Logger LOG = Logger.getLogger(LabSwitch.class);
 
@@ -85,10 +85,10 @@ final class LabSwitch implements LabControl {
         if (!present.isValidator()) {
             throw new ProblemException(
                     RejectionReason.NOT_A_VALIDATOR,
-                    "this node is no validator, so nobody would hear its lies: choose a validator (see /validators)");
+                    "this node is not a validator: choose a validator (see /validators)");
         }
         return writer.call(() -> {
-            LOG.warnf("The lab lets this validator be %s. A restart makes it honest.", behaviour.word());
+            LOG.warnf("The lab set this validator's behaviour to %s. A restart makes it honest.", behaviour.word());
             present.behave(behaviour);
             return null;
         });

@@ -34,20 +34,20 @@ final class MaintenanceCommands {
     static final int MISUSED = 2;
 
     private static final String USAGE = """
-        Usage, on the data directory (rensa.data-dir) of a node that is stopped:
+        Usage, on the data directory (rensa.data-dir) of a stopped node:
 
           verify [--signatures]   check the whole store: files, headers, blocks, indexes, accounts; with --signatures
                                   every signature too
           export FILE             write the canonical chain into a file
-          import FILE             take the blocks of such a file in, each judged as if a peer had sent it
+          import FILE             import the blocks of such a file, validating each as if a peer had sent it
           help                    this text
 
         Without a data directory:
 
-          genesis --name NAME     make a network of your own; genesis --help lists the options
+          genesis --name NAME     create your own network; genesis --help lists the options
           receipt FILE --genesis FILE   verify that a payment is final
 
-        Settings are the node's: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.
+        The node's settings apply: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.
         Without a command a node is started.
         """;
 
@@ -83,7 +83,7 @@ final class MaintenanceCommands {
                     .build()
                     .getConfigMapping(NodeConfig.class);
         } catch (ConfigValidationException e) {
-            throw new CannotStartException("A setting is refused: " + e.getMessage());
+            throw new CannotStartException("A setting is invalid: " + e.getMessage());
         }
     }
 
@@ -116,7 +116,7 @@ final class MaintenanceCommands {
             err.println("The chain cannot be used (rensa.data-dir): " + e.getMessage() + ".");
             return FAILED;
         } catch (InvalidPathException e) {
-            err.println("That is not a file's name: " + e.getMessage());
+            err.println("Invalid file name: " + e.getMessage());
             return MISUSED;
         }
     }
@@ -148,8 +148,7 @@ final class MaintenanceCommands {
 
     private static void refuseQuorum(Genesis genesis) {
         if (genesis.quorum().isPresent()) {
-            throw new CannotStartException("The chain of a quorum network is not exported to files: let a new node"
-                    + " synchronise instead, or copy the accounts to a new network (genesis --accounts-of).");
+            throw new CannotStartException("The chain of a quorum network cannot be exported to a file: let a new node synchronise" + " instead, or copy the accounts to a new network (genesis --accounts-of).");
         }
     }
 
@@ -178,8 +177,7 @@ final class MaintenanceCommands {
         Path directory = RunningNode.chainDirectory(config);
         if (!RocksStorage.exists(directory)) {
             throw new CannotStartException(
-                    "There is no node's data in " + config.dataDir().toAbsolutePath()
-                            + " (rensa.data-dir): name the directory of a node that was started once.");
+                    "There is no node data in " + config.dataDir().toAbsolutePath() + " (rensa.data-dir): give the directory of a node that has run before.");
         }
         return directory;
     }

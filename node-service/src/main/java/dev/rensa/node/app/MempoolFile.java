@@ -111,21 +111,21 @@ final class MempoolFile {
                 transactions.add(Transaction.read(reader));
             }
         } catch (UnsuitableException e) {
-            LOG.warnf("The saved mempool in %s is not taken: %s. The mempool begins empty.", file, e.getMessage());
+            LOG.warnf("Ignoring the saved mempool in %s: %s. The mempool starts empty.", file, e.getMessage());
         } catch (IOException | MalformedException e) {
-            LOG.warnf("The saved mempool in %s cannot be read to its end: %s", file, e.getMessage());
+            LOG.warnf("The saved mempool in %s cannot be read completely: %s", file, e.getMessage());
         }
         return transactions;
     }
 
     private void readHead(ByteReader reader) throws UnsuitableException {
         if (reader.remaining() < HEAD_BYTES || !Arrays.equals(reader.readBytes(MAGIC.length), MAGIC)) {
-            throw new UnsuitableException("it is no file of a mempool");
+            throw new UnsuitableException("it is not a mempool file");
         }
         int version = reader.readU16();
         if (version != VERSION) {
             throw new UnsuitableException(
-                    "it is of version " + version + ", and this node knows version " + VERSION + " alone");
+                    "it has version " + version + ", and this node supports only version " + VERSION);
         }
         int network = reader.readInt();
         if (network != networkId) {

@@ -23,7 +23,7 @@ final class MempoolMeters {
         transactions("queued", MempoolView::queued);
         Gauge.builder("rensa.mempool.bytes", node, it -> it.mempool.view().bytes())
                 .baseUnit("bytes")
-                .description("Size of all transactions that wait")
+                .description("Size of all waiting transactions")
                 .register(registry);
         Gauge.builder("rensa.mempool.limit", limits, MempoolLimits::maxBytes)
                 .baseUnit("bytes")
@@ -34,11 +34,11 @@ final class MempoolMeters {
                         node,
                         it -> it.mempool.view().minimumFee().mon())
                 .baseUnit("mon")
-                .description("Least fee at which the smallest transaction is taken")
+                .description("Minimum fee at which the smallest transaction is accepted")
                 .register(registry);
         Gauge.builder("rensa.submissions.waiting", node, it -> it.submissions.waiting())
                 .baseUnit("transactions")
-                .description("Submitted transactions that are not judged yet")
+                .description("Submitted transactions that are not validated yet")
                 .register(registry);
     }
 
@@ -46,7 +46,7 @@ final class MempoolMeters {
         Gauge.builder("rensa.mempool.transactions", node, it -> count.applyAsDouble(it.mempool.view()))
                 .tag("state", state)
                 .baseUnit("transactions")
-                .description("Transactions that wait")
+                .description("Transactions in the mempool")
                 .register(registry);
     }
 }

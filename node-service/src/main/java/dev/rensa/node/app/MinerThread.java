@@ -87,7 +87,7 @@ final class MinerThread implements Miner, AutoCloseable {
         if (mode == MiningMode.MANUAL) {
             throw new ProblemException(
                     RejectionReason.NOT_MINING_MODE,
-                    "this node mines by hand alone (rensa.mining.mode=manual): use POST /mine");
+                    "this node mines only on request (rensa.mining.mode=manual): use POST /mine");
         }
         ordered.turn(true);
         LockSupport.unpark(loop.thread());

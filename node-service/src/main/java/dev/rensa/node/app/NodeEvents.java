@@ -128,14 +128,14 @@ final class NodeEvents implements NodeListener {
     @Override
     public void baseInstalled(ChainHead base) {
         LOG.infof(
-                "Joined at height %d from a snapshot; blocks below it are known by their headers only", base.height());
+                "Joined at height %d from a snapshot; only the headers of earlier blocks are available", base.height());
     }
 
     @Override
     public void branchRefused(NodeKey peer, Rejection rejection) {
         counters.branchRefused();
         alerts.error(() ->
-                "A branch with more work is not followed: " + rejection + ". The network may have split for good.");
+                "A branch with more work is not followed: " + rejection + ". The network may have split permanently.");
     }
 
     @Override
@@ -154,9 +154,7 @@ final class NodeEvents implements NodeListener {
     }
 
     private void tellReorganisation(ChainChange change) {
-        told.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks left, "
-                + change.connected().size() + " joined above height "
-                + change.fork().height());
+        told.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks abandoned, " + change.connected().size() + " connected above height " + change.fork().height());
         long now = clock.millis();
         stream.publish(
                 EventType.REORGANISATION,

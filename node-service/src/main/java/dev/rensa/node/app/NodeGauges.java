@@ -31,7 +31,7 @@ class NodeGauges {
                 .register(registry);
         FunctionCounter.builder("rensa.events.dropped", stream, EventStream::clientsDropped)
                 .baseUnit("clients")
-                .description("Clients of the event stream that were too slow or took nothing")
+                .description("Clients of the event stream that were too slow or stopped reading")
                 .register(registry);
         Gauge.builder("rensa.chain.height", node, it -> it.chain.head().height())
                 .description("Height of the canonical chain's tip")
@@ -40,23 +40,23 @@ class NodeGauges {
                         "rensa.chain.header.height",
                         node,
                         it -> it.core.progress().headerHeight())
-                .description("Height of the best header known")
+                .description("Height of the best known header")
                 .register(registry);
         Gauge.builder(
                         "rensa.snapshot.base.height",
                         node,
                         it -> it.core.snapshot().baseHeight())
-                .description("Height of the block whose accounts were, or are being, taken over; 0 if there is none")
+                .description("Height of the snapshot that was or is being imported; 0 if there is none")
                 .register(registry);
         Gauge.builder("rensa.snapshot.chunks", node, it -> it.core.snapshot().chunksDone())
-                .description("Sixty-fourths of the accounts that are here while joining from a snapshot")
+                .description("Progress of the snapshot import, in sixty-fourths of the accounts")
                 .register(registry);
         new MempoolMeters(registry, node).register();
         watchSync(node);
         watchPeers(node);
         Gauge.builder("rensa.writer.busy", node, it -> it.writer.busyMillis() / 1_000.0)
                 .baseUnit("seconds")
-                .description("How long the writer's task under way has been running")
+                .description("How long the writer's current task has been running")
                 .register(registry);
         watchClock(node);
         watchQuorum(node);
@@ -95,11 +95,11 @@ class NodeGauges {
         Gauge.builder("rensa.clock.offset", node, NodeGauges::clockOffsetSeconds)
                 .baseUnit("seconds")
                 .description(
-                        "This node's clock minus the median of its peers' clocks; not a number while none is known")
+                        "This node's clock minus the median of its peers' clocks; NaN while unknown")
                 .register(registry);
         Gauge.builder("rensa.clock.blocked", node, it -> it.core.clock().blockedMillis() / 1_000.0)
                 .baseUnit("seconds")
-                .description("How long no block can follow, because the newest are dated ahead of this node's clock")
+                .description("Time until the next block is possible, when the newest blocks are dated ahead of this " + "node's clock")
                 .register(registry);
     }
 
@@ -114,11 +114,11 @@ class NodeGauges {
                 .register(registry);
         Gauge.builder("rensa.peers.receiving", node, it -> it.transport.receivingBytes())
                 .baseUnit("bytes")
-                .description("Long messages of all peers that are on their way or not dealt with yet")
+                .description("Size of the large messages from all peers that are being received or processed")
                 .register(registry);
         Gauge.builder("rensa.peers.sending", node, it -> it.transport.sendingBytes())
                 .baseUnit("bytes")
-                .description("What waits to be sent to all peers")
+                .description("Size of the send queues of all peers")
                 .register(registry);
         Gauge.builder(
                         "rensa.lab.faults",
@@ -131,7 +131,7 @@ class NodeGauges {
 
     private void watchSync(RunningNode node) {
         Gauge.builder("rensa.sync.target.height", node, it -> it.core.progress().targetHeight())
-                .description("Best height that a trustworthy peer has told of")
+                .description("Best height that a trustworthy peer has reported")
                 .register(registry);
         Gauge.builder(
                         "rensa.sync.transactions.per.second",
@@ -145,11 +145,11 @@ class NodeGauges {
                         it -> it.core.progress().remainingMillis().orElse(-1_000) / 1_000.0)
                 .baseUnit("seconds")
                 .description(
-                        "Time until the node is caught up, at the speed of the last 20 s; -1 where that says nothing")
+                        "Time until the node is caught up, at the speed of the last 20 s; -1 if unknown")
                 .register(registry);
         Gauge.builder("rensa.sync.checking", node, it -> it.core.checkingBytes())
                 .baseUnit("bytes")
-                .description("Bodies that were received and are not judged yet")
+                .description("Bodies that were received and are not validated yet")
                 .register(registry);
     }
 }

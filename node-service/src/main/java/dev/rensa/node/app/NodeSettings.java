@@ -80,7 +80,7 @@ final class NodeSettings {
                     PeerLimits.DEFAULT.withPeers(
                             peer.max(), Math.min(peer.max(), peer.maxOutbound()), peer.maxPerAddress()));
         } catch (IllegalArgumentException e) {
-            throw new CannotStartException("The peer settings (rensa.peer, rensa.name) are refused: " + e.getMessage());
+            throw new CannotStartException("The peer settings (rensa.peer, rensa.name) are invalid: " + e.getMessage());
         }
     }
 

@@ -127,7 +127,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
             try {
                 chunk.run();
             } catch (RejectedExecutionException e) {
-                LOG.debug("the node is stopping; a verdict is dropped", e);
+                LOG.debug("the node is stopping; a validation result is dropped", e);
             }
         }
     }

@@ -90,7 +90,7 @@ final class PeerSearch implements AutoCloseable {
                     intervalMillis,
                     schedule);
         } catch (IllegalArgumentException e) {
-            throw new CannotStartException("The discovery settings (rensa.discovery) are refused: " + e.getMessage());
+            throw new CannotStartException("The discovery settings (rensa.discovery) are invalid: " + e.getMessage());
         }
         this.pauses = new SearchPauses(intervalMillis);
         this.firstPeer = new FirstPeer(
@@ -168,7 +168,7 @@ final class PeerSearch implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             // One that fails must not be the last.
-            LOG.error("Looking for other nodes failed; the next search is in " + intervalMillis + " ms", e);
+            LOG.error("Peer discovery failed; the next run is in " + intervalMillis + " ms", e);
         }
     }
 
@@ -225,7 +225,7 @@ final class PeerSearch implements AutoCloseable {
             try {
                 each.close();
             } catch (Exception e) {
-                LOG.debug("a source of addresses did not close", e);
+                LOG.debug("could not close an address source", e);
             }
         }
     }

@@ -18,7 +18,7 @@ final class QuorumCounters {
                 .register(registry);
         this.finality = DistributionSummary.builder("rensa.quorum.finality")
                 .baseUnit("seconds")
-                .description("Time from a block's proposal to its being final, as this validator saw it")
+                .description("Time from the proposal of a block until it is final, as seen by this validator")
                 .register(registry);
     }
 

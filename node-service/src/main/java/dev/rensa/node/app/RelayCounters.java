@@ -24,7 +24,7 @@ final class RelayCounters implements RelayListener {
                     Counter.builder("rensa.relay.transactions")
                             .tag("event", event.name().toLowerCase(Locale.ROOT))
                             .baseUnit("transactions")
-                            .description("Transactions told, asked for, given and taken on links to other nodes")
+                            .description("Transactions announced, requested, sent and received on peer links")
                             .register(registry));
         }
         for (CompactOutcome outcome : CompactOutcome.values()) {
@@ -33,12 +33,12 @@ final class RelayCounters implements RelayListener {
                     Counter.builder("rensa.relay.compact.blocks")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .baseUnit("blocks")
-                            .description("Blocks that came in compact form")
+                            .description("Blocks received in compact form")
                             .register(registry));
         }
         this.propagation = DistributionSummary.builder("rensa.relay.block.propagation")
                 .baseUnit("seconds")
-                .description("Time from the first word of another node's block to its being connected")
+                .description("Time from the first announcement of another node's block until it is connected")
                 .register(registry);
     }
 
@@ -60,7 +60,7 @@ final class RelayCounters implements RelayListener {
     private static <E extends Enum<E>> Counter counterOf(Map<E, Counter> counters, E key) {
         Counter counter = counters.get(key);
         if (counter == null) {
-            throw new IllegalStateException("every " + key + " is registered at the start");
+            throw new IllegalStateException("no counter is registered for " + key);
         }
         return counter;
     }

@@ -54,7 +54,7 @@ final class RequestedMining implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             throw new ProblemException(
                     RejectionReason.NOT_READY,
-                    MAX_WAITING + " requests to mine are waiting already, or the node is stopping");
+                    MAX_WAITING + " mining requests are already waiting, or the node is stopping");
         }
     }
 
@@ -71,7 +71,7 @@ final class RequestedMining implements AutoCloseable {
                 if (maker.isJoining()) {
                     throw new ProblemException(
                             RejectionReason.NOT_READY,
-                            "this node is still joining from a snapshot: let another one mine");
+                            "this node is still joining from a snapshot: mine on another node");
                 }
                 Optional<String> clockProblem = maker.clockProblem();
                 if (clockProblem.isPresent()) {
@@ -93,7 +93,7 @@ final class RequestedMining implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CompletionException(
-                    new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: ask another one"));
+                    new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: use another node"));
         }
     }
 

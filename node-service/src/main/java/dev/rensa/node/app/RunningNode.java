@@ -219,8 +219,7 @@ final class RunningNode {
                 chain.networkHash().toHex().substring(0, 12),
                 chain.head().height());
         if (lab.isPresent()) {
-            LOG.warn("The lab is on (rensa.lab.enabled): whoever has the admin key can cut, delay and make lossy this"
-                    + " node's links, and let its validator lie. It is not for networks that anybody relies on.");
+            LOG.warn("The lab is on (rensa.lab.enabled): anyone with the admin key can cut this node's " + "links, add delay or loss to them, and make its validator lie. Use it on test networks " + "only.");
         }
         writer.execute(core::start);
         quorum.ifPresent(it -> writer.execute(it::start));
@@ -250,7 +249,7 @@ final class RunningNode {
         stateWork.close();
         if (!writer.hasEnded()) {
             // Closing the store under a thread that writes to it would bring the process down.
-            LOG.error("The store is left open: a task of the writer does not end. What was written is safe.");
+            LOG.error("The store was not closed because a writer task is still running. The written data is safe.");
         } else {
             storage.close();
         }
@@ -273,7 +272,7 @@ final class RunningNode {
             throw new CannotStartException("The node cannot listen for peers (rensa.peer.host, rensa.peer.port): "
                     + Objects.requireNonNullElse(e.getCause(), e).getMessage());
         } catch (TimeoutException e) {
-            throw new CannotStartException("The node did not get to listen for peers within " + START_SECONDS + " s");
+            throw new CannotStartException("The node did not start listening for peers within " + START_SECONDS + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -297,8 +296,7 @@ final class RunningNode {
 
     private static void endProcess(Throwable cause) {
         LOG.fatal(
-                "The node ends because it cannot go on writing; what was confirmed is on disk. Look at the disk, then"
-                        + " start it again. The cause: " + cause.getMessage(),
+                "The node is stopping because it cannot write. Confirmed data is on disk. Check the " + "disk, then restart the node. Cause: " + cause.getMessage(),
                 cause);
         Quarkus.asyncExit(1);
     }
@@ -339,7 +337,7 @@ final class RunningNode {
                             Address.parse(address, genesis.addressPrefix()).key())
                     .orElse(identity.nodeKey().key());
         } catch (InvalidAddressException e) {
-            throw new CannotStartException("The miner's address (rensa.mining.address) is refused: " + e.getMessage());
+            throw new CannotStartException("The miner's address (rensa.mining.address) is invalid: " + e.getMessage());
         }
     }
 }

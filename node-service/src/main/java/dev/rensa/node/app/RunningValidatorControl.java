@@ -169,7 +169,7 @@ final class RunningValidatorControl implements ValidatorControl {
         if (!isValidator()) {
             throw new ProblemException(
                     RejectionReason.NOT_A_VALIDATOR,
-                    "this node is no validator, so it has no vote: ask a validator (see /validators)");
+                    "this node is not a validator, so it has no vote: ask a validator (see /validators)");
         }
         return writer.call(() -> {
             deed.run();

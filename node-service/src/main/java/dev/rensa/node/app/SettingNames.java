@@ -63,7 +63,7 @@ final class SettingNames {
             String nearest = nearest(name, variables);
             int letters = name.length() - VARIABLE_PREFIX.length();
             if (distance(name, nearest) <= letters / LETTERS_A_TYPO) {
-                return Optional.of("The environment variable " + name + " sets nothing. Did you mean " + nearest + "?");
+                return Optional.of("The environment variable " + name + " matches no setting. Did you mean " + nearest + "?");
             }
         }
         return Optional.empty();

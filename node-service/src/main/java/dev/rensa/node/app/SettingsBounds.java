@@ -20,7 +20,7 @@ final class SettingsBounds {
         }
 
         String sentence() {
-            return String.format(Locale.ROOT, "%s is %,d%s and must lie in %,d to %,d", key, value, unit, least, most);
+            return String.format(Locale.ROOT, "%s is %,d%s and must be in the range %,d to %,d", key, value, unit, least, most);
         }
     }
 
@@ -35,7 +35,7 @@ final class SettingsBounds {
                 .map(Bounds::sentence)
                 .collect(Collectors.joining("; "));
         if (!broken.isEmpty()) {
-            throw new CannotStartException("Settings are out of their bounds: " + broken + ".");
+            throw new CannotStartException("Settings are out of range: " + broken + ".");
         }
     }
 

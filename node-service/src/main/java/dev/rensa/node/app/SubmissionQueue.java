@@ -172,8 +172,8 @@ final class SubmissionQueue implements Submissions {
     private ProblemException cannotTake() {
         return writer.isRunning()
                 ? new ProblemException(
-                        RejectionReason.NOT_READY, "this node has more to do than it can queue: try again later")
-                : new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: ask another one");
+                        RejectionReason.NOT_READY, "this node is overloaded: try again later")
+                : new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: use another node");
     }
 
     /** Transactions on their way through the writer: whatever happens there, they cease to wait exactly once. */

@@ -37,7 +37,7 @@ final class SyncLog {
         if (now.targetHeight() - now.height() > FAR_BLOCKS) {
             catchingUp = true;
             LOG.infof(
-                    "Catching up: height %d of %d, headers to %d, %d transactions a second, %s left",
+                    "Catching up: height %d of %d, headers to %d, %d transactions per second, %s left",
                     now.height(),
                     now.targetHeight(),
                     now.headerHeight(),
@@ -54,7 +54,7 @@ final class SyncLog {
     private void tellWithheld(SyncProgress now) {
         if (now.withheld() && !withheld) {
             LOG.warnf(
-                    "Headers up to height %d have more work, and nobody gives their blocks: the node goes on at height %d",
+                    "Headers up to height %d have more work, but no peer delivers their blocks: the node " + "continues at height %d",
                     now.headerHeight(), now.height());
         }
         withheld = now.withheld();

@@ -200,7 +200,7 @@ final class WriterThread implements Executor, Timers {
         join(bound);
         stopped = true;
         if (thread.isAlive()) {
-            LOG.warnf("The writer did not end within %d ms", bound.toMillis());
+            LOG.warnf("The writer did not stop within %d ms", bound.toMillis());
         }
     }
 
@@ -246,7 +246,7 @@ final class WriterThread implements Executor, Timers {
         } catch (StorageException | Error e) {
             fail(e);
         } catch (RuntimeException e) {
-            failures.error(() -> "A task of the writer failed; the node goes on", e);
+            failures.error(() -> "A writer task failed; the node continues", e);
         } finally {
             taskBeganNanos = 0;
         }

@@ -53,7 +53,7 @@ final class AuditBase {
         HeaderRecord record = HeaderTree.read(storage, BlockHash.of(hash));
         if (record == null) {
             throw new StorageException(
-                    "the header of block " + BlockHash.of(hash) + ", whose accounts the node began with, is missing");
+                    "the header of block " + BlockHash.of(hash) + ", the snapshot base, is missing");
         }
         return record;
     }
@@ -78,8 +78,7 @@ final class AuditBase {
         HeaderRecord committing = committing(checkpoint);
         if (committing == null || !roots.stateRoot().equals(rootOf(committing))) {
             throw new StorageException(
-                    "the accounts behind block " + checkpoint + ", to which the stored ones are undone,"
-                            + " do not lead to the state root that a header commits to");
+                    "the accounts restored for block " + checkpoint + " do not match the state root in the header");
         }
         StateImport imports = replayed.stateImport();
         imports.begin(canonical(checkpoint).hash(), roots);
@@ -94,7 +93,7 @@ final class AuditBase {
             // Some thousand heights a step.
         }
         if (!replayed.install()) {
-            throw new StorageException("block " + checkpoint + " does not lie on the branch of the head");
+            throw new StorageException("block " + checkpoint + " is not on the branch of the head");
         }
     }
 
@@ -132,7 +131,7 @@ final class AuditBase {
             }
             if (!(replayed.acceptHeaders(headers, HeaderAudit.END_OF_TIME_MILLIS) instanceof HeaderOutcome.Accepted)) {
                 throw new StorageException(
-                        "the headers of the canonical chain from height " + first + " on are refused");
+                        "the headers of the canonical chain from height " + first + " on are invalid");
             }
         }
     }
@@ -159,7 +158,7 @@ final class AuditBase {
     private StorageBatch undo(long height) {
         byte[] undo = audited.get(Column.UNDO, canonical(height).hash().toBytes());
         if (undo == null) {
-            throw new StorageException("block " + height + " cannot be undone: what it changed is missing");
+            throw new StorageException("block " + height + " cannot be undone: its undo record is missing");
         }
         StorageBatch batch = new StorageBatch();
         for (Records.Prior prior : Records.decodeUndo(undo)) {

@@ -34,8 +34,7 @@ final class BodyRules {
         }
         return rejected(
                 RejectionReason.WRONG_TRANSACTIONS_ROOT,
-                "the " + block.transactions().size() + " transactions of block " + block.hash()
-                        + " do not have the root that its header names");
+                "the " + block.transactions().size() + " transactions of block " + block.hash() + " do not match the root in its header");
     }
 
     /** Reads a body and judges it by all that it says itself. From any thread. */
@@ -78,7 +77,7 @@ final class BodyRules {
             if (!ids.add(transaction.id())) {
                 return rejected(
                         RejectionReason.DUPLICATE_TRANSACTION,
-                        "transaction " + i + " (" + transaction.id() + ") stands in this block before");
+                        "transaction " + i + " (" + transaction.id() + ") appears twice in this block");
             }
             Optional<Rejection> rejection = check(transaction, i, block.height());
             if (rejection.isPresent()) {
@@ -95,7 +94,7 @@ final class BodyRules {
                     index,
                     transaction,
                     RejectionReason.WRONG_NETWORK,
-                    "it bears network id %08x, this network has %08x".formatted(transaction.networkId(), networkId));
+                    "it has network id %08x, this network has %08x".formatted(transaction.networkId(), networkId));
         }
         // Rule: it is not mined above validUntil.
         if (transaction.isExpiredAt(height)) {
@@ -111,7 +110,7 @@ final class BodyRules {
                     index,
                     transaction,
                     RejectionReason.FEE_BELOW_MINIMUM,
-                    "its fee is " + transaction.fee() + ", the genesis asks for " + genesis.minimumFee());
+                    "its fee is " + transaction.fee() + ", the genesis requires " + genesis.minimumFee());
         }
         return Optional.empty();
     }
@@ -123,7 +122,7 @@ final class BodyRules {
     static Optional<Rejection> invalid(int index, Transaction transaction, RejectionReason why, String detail) {
         return rejected(
                 RejectionReason.INVALID_TRANSACTION,
-                "transaction " + index + " (" + transaction.id() + ") is refused as " + why.code() + ": " + detail);
+                "transaction " + index + " (" + transaction.id() + ") is rejected as " + why.code() + ": " + detail);
     }
 
     static Optional<Rejection> rejected(RejectionReason reason, String detail) {

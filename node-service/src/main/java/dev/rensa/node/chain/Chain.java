@@ -108,7 +108,7 @@ public final class Chain implements ChainView {
     private HeaderRecord storedTip(byte[] key) {
         byte[] hash = storage.get(Column.META, key);
         if (hash == null) {
-            throw new StorageException("the store is damaged: it names no tip");
+            throw new StorageException("the store is damaged: it has no tip");
         }
         return headers.require(BlockHash.of(hash));
     }

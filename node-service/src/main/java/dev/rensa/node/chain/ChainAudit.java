@@ -73,7 +73,7 @@ public final class ChainAudit {
     private HeaderRecord storedTip(byte[] key, String name) {
         byte[] hash = audited.get(Column.META, key);
         if (hash == null) {
-            throw new StorageException("the store names no " + name);
+            throw new StorageException("the store has no " + name);
         }
         return header(BlockHash.of(hash), name);
     }
@@ -135,8 +135,7 @@ public final class ChainAudit {
         }
         HeaderRecord record = header(BlockHash.of(hash), name + " at height " + height);
         if (record.height() != height || (parent != null && !record.parent().equals(parent))) {
-            throw new StorageException("the " + name + " has block " + record.hash() + " at height " + height
-                    + ", which does not belong on top of the one before");
+            throw new StorageException("the " + name + " has block " + record.hash() + " at height " + height + ", which does not build on the previous block");
         }
         return record;
     }
@@ -145,8 +144,7 @@ public final class ChainAudit {
     public Block block(long height) {
         HeaderRecord record = linked(Column.CANONICAL, "canonical chain", height, null);
         if (record.state() != BlockState.CONNECTED || !record.complete()) {
-            throw new StorageException("block " + height + " (" + record.hash()
-                    + ") is canonical and not marked as connected with everything below it");
+            throw new StorageException("block " + height + " (" + record.hash() + ") is canonical but is not marked as connected and complete");
         }
         byte[] body = audited.get(Column.BODIES, record.hash().toBytes());
         if (body == null) {
@@ -167,11 +165,11 @@ public final class ChainAudit {
             throw new StorageException(name + " is canonical and breaks a rule: " + rejection);
         }
         if (!replayed.head().hash().equals(block.hash())) {
-            throw new StorageException(name + " is canonical and does not build on the one before it");
+            throw new StorageException(name + " is canonical but does not build on the previous block");
         }
         byte[] key = block.hash().toBytes();
         if (!Arrays.equals(audited.get(Column.HEADERS, key), scratch.get(Column.HEADERS, key))) {
-            throw new StorageException(name + " is stored with another state or work than its branch leads to");
+            throw new StorageException(name + " is stored with a state or work that does not match its branch");
         }
         if (block.height() >= Ledger.undoFrom(audited)) {
             checkUndo(key, name);
@@ -182,8 +180,7 @@ public final class ChainAudit {
     /** What can be said of a block without the accounts before it. */
     private void look(Block block) {
         if (!(replayed.prepare(block) instanceof PreparedBlock.Sound)) {
-            throw new StorageException("the body of block " + block.height() + " (" + block.hash()
-                    + ") is another one's or breaks a rule");
+            throw new StorageException("the body of block " + block.height() + " (" + block.hash() + ") belongs to another block or breaks a rule");
         }
         StorageBatch batch = new StorageBatch();
         Ledger.stagePositions(block, batch);
@@ -194,10 +191,10 @@ public final class ChainAudit {
     private void checkUndo(byte[] key, String name) {
         byte[] undo = audited.get(Column.UNDO, key);
         if (undo == null) {
-            throw new StorageException(name + " cannot be undone: what it changed is missing");
+            throw new StorageException(name + " cannot be undone: its undo record is missing");
         }
         if (!entries(undo).equals(entries(scratch.get(Column.UNDO, key)))) {
-            throw new StorageException(name + " would be undone to other accounts than stood before it");
+            throw new StorageException(name + " has an undo record that does not restore the previous accounts");
         }
     }
 
@@ -208,8 +205,7 @@ public final class ChainAudit {
     /** Holds the tables against those that the blocks led to. Returns how many accounts there are. */
     public long compare() {
         if (!replayed.head().hash().equals(head.hash())) {
-            throw new StorageException("the canonical chain ends in "
-                    + replayed.head().hash() + ", and the head is said to be " + head.hash());
+            throw new StorageException("the canonical chain ends in " + replayed.head().hash() + ", but the stored head is " + head.hash());
         }
         requireCanonical();
         requireSame(Column.POSITIONS, "the index of transactions");
@@ -224,7 +220,7 @@ public final class ChainAudit {
         String table = "the canonical index";
         byte[] end = Records.height(head.height() + 1);
         requireAll(scratch, audited, Column.CANONICAL, end, table, "is missing or different");
-        requireAll(audited, scratch, Column.CANONICAL, end, table, "is too many");
+        requireAll(audited, scratch, Column.CANONICAL, end, table, "is unexpected");
     }
 
     /** The roots of all buckets but those that changed since they were computed, which are computed anew anyway. */
@@ -235,8 +231,7 @@ public final class ChainAudit {
         settled.andNot(stored.touched());
         StoredAccounts.roots(audited, settled).forEach((bucket, root) -> {
             if (!stored.roots().bucket(bucket).equals(root)) {
-                throw new StorageException("the table of bucket roots is not what the accounts lead to: that of bucket "
-                        + bucket + " is different");
+                throw new StorageException("the table of bucket roots does not match the accounts: the root of bucket " + bucket + " is different");
             }
         });
     }
@@ -249,15 +244,14 @@ public final class ChainAudit {
             byte[] stored = audited.get(Column.STATE_ROOTS, block);
             boolean stillToCome = stored == null && Arrays.equals(block, last);
             if (!stillToCome && !Arrays.equals(stored, root)) {
-                throw new StorageException("the table of state roots is not what the blocks lead to: that behind block "
-                        + BlockHash.of(block) + " is missing or different");
+                throw new StorageException("the table of state roots does not match the blocks: the root after block " + BlockHash.of(block) + " is missing or different");
             }
         });
     }
 
     private long requireSame(Column column, String table) {
         requireAll(scratch, audited, column, null, table, "is missing or different");
-        return requireAll(audited, scratch, column, null, table, "is too many");
+        return requireAll(audited, scratch, column, null, table, "is unexpected");
     }
 
     /** Requires that every entry of one table, up to a key, stands in the other; returns how many there are. */
@@ -304,8 +298,7 @@ public final class ChainAudit {
             List<byte @Nullable []> there = other.getAll(column, keys);
             for (int i = 0; i < keys.size(); i++) {
                 if (!Arrays.equals(values.get(i), there.get(i))) {
-                    throw new StorageException(table + " is not what the blocks lead to: the entry "
-                            + HexFormat.of().formatHex(keys.get(i)) + " " + otherwise);
+                    throw new StorageException(table + " does not match the blocks: the entry " + HexFormat.of().formatHex(keys.get(i)) + " " + otherwise);
                 }
             }
             keys.clear();

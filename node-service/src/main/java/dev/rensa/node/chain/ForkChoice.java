@@ -300,8 +300,7 @@ final class ForkChoice {
     Rejection tooLittleWork() {
         return new Rejection(
                 RejectionReason.REORGANISATION_TOO_DEEP,
-                "the block's branch has the work of more than " + LOW_WORK_BLOCKS
-                        + " blocks less than this node's head");
+                "the block's branch is more than " + LOW_WORK_BLOCKS + " blocks of work behind this node's head");
     }
 
     /** Refuses the tip of a branch with more work than the head's, which parts too deep. */
@@ -325,13 +324,10 @@ final class ForkChoice {
         if (isLimitedByBase()) {
             return new Rejection(
                     RejectionReason.REORGANISATION_TOO_DEEP,
-                    "a branch with more work parts from the canonical chain below height " + ledger.baseHeight()
-                            + ", this node's snapshot base, and is not followed; if it is right, empty the data directory and"
-                            + " join again");
+                    "a branch with more work forks from the canonical chain below height " + ledger.baseHeight() + ", this node's snapshot base, and is not followed; if it is right, empty the data " + "directory and join again");
         }
         return new Rejection(
                 RejectionReason.REORGANISATION_TOO_DEEP,
-                "a branch with more work parts from the canonical chain more than " + maxReorganisationDepth
-                        + " blocks below its head; it is not followed unless max-reorg-depth is raised");
+                "a branch with more work forks from the canonical chain more than " + maxReorganisationDepth + " blocks below its head; it is not followed unless max-reorg-depth is raised");
     }
 }

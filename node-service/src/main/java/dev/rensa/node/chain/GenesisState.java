@@ -47,7 +47,7 @@ final class GenesisState {
     static void requireNetwork(BlockHash network, StorageReader storage) {
         byte[] stored = storage.get(Column.META, NETWORK_KEY);
         if (stored == null) {
-            throw new StorageException("the store names no network: it was never begun to its end");
+            throw new StorageException("the store has no network: its initialisation did not finish");
         }
         requireSame(stored, network);
     }

@@ -56,12 +56,11 @@ final class HeaderAudit {
         });
         storage.scan(Column.CHILDREN, new byte[0], null, (key, value) -> children++);
         if (children != headers - 1) {
-            throw new StorageException("the index of children has " + children + " entries; " + headers
-                    + " headers, all but block 0 somebody's child, ask for " + (headers - 1));
+            throw new StorageException("the index of children has " + children + " entries; " + headers + " headers require " + (headers - 1));
         }
         for (HeaderRecord tip : tree.tips()) {
             if (tip.isInvalid()) {
-                throw new StorageException("block " + tip.hash() + " is invalid and stands among the tips");
+                throw new StorageException("block " + tip.hash() + " is invalid but is listed as a tip");
             }
         }
         return headers;
@@ -102,14 +101,14 @@ final class HeaderAudit {
                     + "; its branch has " + derived.work());
         }
         if (derived.anchorTimestampMillis() != record.anchorTimestampMillis()) {
-            throw new StorageException(name(record) + " is stored with another block 1 than its branch has");
+            throw new StorageException(name(record) + " is stored with a block 1 that does not match its branch");
         }
         if (parent.isInvalid() && !record.isInvalid()) {
             throw new StorageException(name(record) + " builds on an invalid block and is not marked as invalid");
         }
         // The block whose accounts a node began with needs nothing below it.
         if (record.complete() && !record.hash().equals(base) && (!parent.complete() || !record.hasBody())) {
-            throw new StorageException(name(record) + " is marked as complete, but not all bodies below it are here");
+            throw new StorageException(name(record) + " is marked as complete, but not all bodies below it are stored");
         }
     }
 
@@ -132,7 +131,7 @@ final class HeaderAudit {
         }
         BodyRules.checkRoot(new Block(record.header(), Records.decodeBody(body)))
                 .ifPresent(broken -> {
-                    throw new StorageException("the body of " + name(record) + " is another one's: " + broken);
+                    throw new StorageException("the body of " + name(record) + " belongs to another block: " + broken);
                 });
     }
 

@@ -68,7 +68,7 @@ final class HeaderIntake {
                     0,
                     new Rejection(
                             RejectionReason.UNKNOWN_PARENT,
-                            "the headers do not go on where the branch ends, at block " + branch.tip()));
+                            "the headers do not continue from the tip of the branch, block " + branch.tip()));
         }
         branch.recent().forEach(update::foresee);
         Optional<HeaderOutcome> refused = judgeAll(offered, nowMillis);
@@ -118,7 +118,7 @@ final class HeaderIntake {
     /** P-17 of docs/protocol-peers.md: headers of one answer follow one another. */
     private static Rejection unlinked(BlockHash hash, BlockHash before) {
         return new Rejection(
-                RejectionReason.MALFORMED, "header " + hash + " is not the child of " + before + ", the one before it");
+                RejectionReason.MALFORMED, "header " + hash + " is not the child of " + before + ", the previous header");
     }
 
     private Optional<Rejection> judge(BlockHeader header, BlockHash hash, long nowMillis) {
@@ -131,7 +131,7 @@ final class HeaderIntake {
         if (parent == null) {
             return BodyRules.rejected(
                     RejectionReason.UNKNOWN_PARENT,
-                    "the parent " + header.parent() + " of block " + hash + " is not known here");
+                    "the parent " + header.parent() + " of block " + hash + " is unknown");
         }
         if (parent.isInvalid()) {
             return BodyRules.rejected(

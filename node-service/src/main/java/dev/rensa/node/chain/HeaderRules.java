@@ -38,15 +38,14 @@ final class HeaderRules {
         if (header.height() != parent.height() + 1) {
             return rejected(
                     RejectionReason.WRONG_HEIGHT,
-                    "the block says height " + header.height() + ", its parent has " + parent.height());
+                    "the block has height " + header.height() + ", its parent has " + parent.height());
         }
         // R-H7: the target is what the difficulty rule demands here.
         CompactTarget required = requiredTarget(parent);
         if (!header.target().equals(required)) {
             return rejected(
                     RejectionReason.WRONG_TARGET,
-                    "the target bits are " + header.target().toHex() + ", height " + header.height() + " demands "
-                            + required.toHex());
+                    "the target bits are " + header.target().toHex() + ", height " + header.height() + " requires " + required.toHex());
         }
         // R-H9: the header proves that it was made by the rules.
         Optional<Rejection> unproven = consensus.checkProof(header, hash);
@@ -68,7 +67,7 @@ final class HeaderRules {
         return header.stateRoot().isZero()
                 ? rejected(
                         RejectionReason.WRONG_STATE_ROOT,
-                        "height " + header.height() + " is a checkpoint and bears no state root")
+                        "height " + header.height() + " is a checkpoint but has no state root")
                 : Optional.empty();
     }
 
@@ -79,8 +78,7 @@ final class HeaderRules {
         if (header.timestampMillis() <= median) {
             return rejected(
                     RejectionReason.TIMESTAMP_TOO_OLD,
-                    "the timestamp " + header.timestampMillis() + " ms is not above " + median
-                            + " ms, the median of the blocks before");
+                    "the timestamp " + header.timestampMillis() + " ms is not above " + median + " ms, the median of the previous blocks");
         }
         return consensus.checkClock(header, nowMillis);
     }

@@ -125,7 +125,7 @@ public final class InMemoryStorage implements ChainStorage {
     private NavigableMap<byte[], byte[]> table(Column column) {
         NavigableMap<byte[], byte[]> table = tables.get(column);
         if (table == null) {
-            throw new IllegalStateException("every column has a table: " + column);
+            throw new IllegalStateException("no table for column " + column);
         }
         return table;
     }
@@ -164,7 +164,7 @@ public final class InMemoryStorage implements ChainStorage {
         public void close() {}
 
         private NavigableMap<byte[], byte[]> frozen(Column column) {
-            return Objects.requireNonNull(frozen.get(column), "every column has a table");
+            return Objects.requireNonNull(frozen.get(column), "no table for this column");
         }
     }
 }

@@ -249,7 +249,7 @@ final class Ledger {
         }
         return BodyRules.rejected(
                 RejectionReason.WRONG_STATE_ROOT,
-                "the block bears state root " + block.header().stateRoot() + ", the accounts have " + stateRoot);
+                "the block has state root " + block.header().stateRoot() + ", the accounts have " + stateRoot);
     }
 
     /** Says which rule a block on top of the head breaks, as {@link #connect} would, and changes nothing. */

@@ -68,7 +68,7 @@ public final class ProofOfWork implements Consensus {
         }
         return Optional.of(new Rejection(
                 RejectionReason.WRONG_STATE_ROOT,
-                "height " + header.height() + " is no checkpoint and bears a state root"));
+                "height " + header.height() + " is not a checkpoint but has a state root"));
     }
 
     /** {@inheritDoc} A block from the future waits. */

@@ -173,8 +173,7 @@ final class Records {
             return decoder.get();
         } catch (MalformedException | IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException e) {
             throw new StorageException(
-                    "the store is damaged: a value does not have the form it was written in. Restore the data"
-                            + " directory, or delete it and let the node catch up from its peers",
+                    "the store is damaged: a value cannot be decoded. Restore the data directory, or delete" + " it and let the node catch up from its peers",
                     e);
         }
     }

@@ -290,7 +290,7 @@ public final class StateImport {
     private BlockHash requireTarget() {
         BlockHash block = target;
         if (block == null) {
-            throw new IllegalStateException("no import is under way");
+            throw new IllegalStateException("no import is in progress");
         }
         return block;
     }

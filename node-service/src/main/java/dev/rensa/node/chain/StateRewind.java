@@ -108,8 +108,7 @@ final class StateRewind {
             roots = roots.with(StoredAccounts.roots(accounts, changed));
         }
         if (!roots.stateRoot().equals(stored.get())) {
-            throw new StorageException("the store is damaged: the accounts behind block " + block
-                    + " are not those that its state root was computed from");
+            throw new StorageException("the store is damaged: the accounts after block " + block + " do not match its state root");
         }
         changed = new BitSet(BucketRoots.BUCKETS);
         snapshots.remove();

@@ -210,6 +210,6 @@ final class BlockPipeline implements BlockIntake {
     private static Rejection forged(Transaction transaction) {
         return new Rejection(
                 RejectionReason.INVALID_TRANSACTION,
-                "the signature of transaction " + transaction.id() + " does not hold for its sender");
+                "the signature of transaction " + transaction.id() + " is not valid for its sender");
     }
 }

@@ -61,7 +61,7 @@ public final class NodeCore implements PeerEvents {
     static final int NEAR_BLOCKS = 10;
 
     private static final Rejection JOINING = new Rejection(
-            RejectionReason.NOT_READY, "this node is still joining from a snapshot: submit to another one");
+            RejectionReason.NOT_READY, "this node is still joining from a snapshot: submit to another node");
 
     private final Chain chain;
     private final Mempool mempool;
@@ -270,7 +270,7 @@ public final class NodeCore implements PeerEvents {
                 link.penalise(
                         100,
                         new Rejection(
-                                RejectionReason.UNEXPECTED_MESSAGE, "votes on a network that agrees by proof of work"));
+                                RejectionReason.UNEXPECTED_MESSAGE, "received votes on a proof-of-work network"));
             case Message.Ping _, Message.Pong _, Message.Goodbye _ -> {
                 // The transport answers these itself.
             }

@@ -143,7 +143,7 @@ public final class AddressBook implements CandidateSource {
                 Files.readString(file, StandardCharsets.ISO_8859_1).lines().forEach(this::read);
             }
         } catch (IOException e) {
-            LOG.warnf("The addresses of peers in %s cannot be read; they are found anew: %s", file, e.getMessage());
+            LOG.warnf("The addresses of peers in %s cannot be read; they are discovered again: %s", file, e.getMessage());
         }
     }
 
@@ -156,7 +156,7 @@ public final class AddressBook implements CandidateSource {
             NodeKey key = new NodeKey(PublicKey.fromHex(parts[1]));
             put(PeerAddress.parse(parts[0]), key, Long.parseLong(parts[2]));
         } catch (IllegalArgumentException e) {
-            LOG.debugf("a line of %s is passed over: %s", file, e.getMessage());
+            LOG.debugf("skipping a line of %s: %s", file, e.getMessage());
         }
     }
 

@@ -59,7 +59,7 @@ record Beacon(BlockHash network, NodeKey nodeKey, int port) {
         NodeKey key = new NodeKey(reader.readFixed(PublicKey.LENGTH, PublicKey::of));
         int port = reader.readU16();
         if (port == 0) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a beacon names port 0");
+            throw new MalformedException(RejectionReason.MALFORMED, "a beacon has port 0");
         }
         return new Beacon(network, key, port);
     }

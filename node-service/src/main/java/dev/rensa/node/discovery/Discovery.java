@@ -131,7 +131,7 @@ public final class Discovery {
                 .handleAsync(
                         (_, failure) -> {
                             if (failure != null) {
-                                LOG.error("a discovery run failed; the next one starts afresh", failure);
+                                LOG.error("a discovery run failed; the next one runs as scheduled", failure);
                             }
                             complete |= looked.isDone();
                             table.endRun(connected(), clock.millis());

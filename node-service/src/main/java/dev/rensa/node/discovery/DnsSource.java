@@ -85,7 +85,7 @@ public final class DnsSource implements CandidateSource {
         if (failure == null) {
             Failing before = failing.remove(name);
             if (before != null && before.told()) {
-                LOG.infof("The name %s is resolved again", name);
+                LOG.infof("The name %s resolves again", name);
             }
             return;
         }
@@ -94,8 +94,7 @@ public final class DnsSource implements CandidateSource {
             boolean tell = before.times() + 1 >= TOLD_AFTER_FAILURES;
             if (tell && !before.told()) {
                 LOG.warnf(
-                        "The name %s (rensa.discovery.dns.names) has not been resolved %d times in a row, so no nodes are"
-                                + " found by it: %s",
+                        "The name %s (rensa.discovery.dns.names) failed to resolve %d times in a row, so it " + "provides no nodes: %s",
                         name, before.times() + 1, failure.getMessage());
             }
             return new Failing(before.times() + 1, tell);

@@ -122,6 +122,6 @@ public final class ExchangeSource implements CandidateSource {
     private Set<PeerAddress> fullest() {
         return byGroup.values().stream()
                 .max(Comparator.comparingInt(Set::size))
-                .orElseThrow(() -> new IllegalStateException("each address has a teller"));
+                .orElseThrow(() -> new IllegalStateException("an address has no source peer"));
     }
 }

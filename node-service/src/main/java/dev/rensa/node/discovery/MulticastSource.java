@@ -190,7 +190,7 @@ public final class MulticastSource implements CandidateSource, AutoCloseable {
                         Arrays.copyOf(packet.getData(), packet.getLength()));
             } catch (IOException e) {
                 if (!socket.isClosed()) {
-                    LOG.warnf("Nodes that call by multicast are not heard any more until this node restarts: %s", e);
+                    LOG.warnf("Multicast beacons are no longer received until this node restarts: %s", e);
                     return;
                 }
             }

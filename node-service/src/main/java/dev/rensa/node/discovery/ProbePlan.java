@@ -58,8 +58,7 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
 
     private static void requireSize(long probes) {
         if (probes > MAX_PROBES) {
-            throw new IllegalArgumentException("probing " + probes + " addresses is beyond the limit of " + MAX_PROBES
-                    + ": configure fewer hosts or fewer ports");
+            throw new IllegalArgumentException("probing " + probes + " addresses exceeds the limit of " + MAX_PROBES + ": configure fewer hosts or fewer ports");
         }
     }
 
@@ -93,7 +92,7 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
             byte[] first = literal(entry, entry.substring(0, dash).strip());
             byte[] last = literal(entry, entry.substring(dash + 1).strip());
             if (first.length != last.length || Arrays.compareUnsigned(first, last) > 0) {
-                throw new IllegalArgumentException("\"" + entry + "\" is not a range: its end lies before its start");
+                throw new IllegalArgumentException("\"" + entry + "\" is not a range: its end is before its start");
             }
             return between(entry, new BigInteger(1, first), new BigInteger(1, last), first.length);
         }
@@ -123,8 +122,7 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
     private static List<String> between(String entry, BigInteger first, BigInteger last, int width) {
         BigInteger count = last.subtract(first).add(BigInteger.ONE);
         if (count.compareTo(BigInteger.valueOf(MAX_PROBES)) > 0) {
-            throw new IllegalArgumentException("\"" + entry + "\" names " + count + " hosts; at most " + MAX_PROBES
-                    + " addresses are probed: configure a smaller range");
+            throw new IllegalArgumentException("\"" + entry + "\" contains " + count + " hosts; at most " + MAX_PROBES + " addresses are probed: configure a smaller range");
         }
         List<String> hosts = new ArrayList<>(count.intValueExact());
         for (BigInteger at = first; at.compareTo(last) <= 0; at = at.add(BigInteger.ONE)) {

@@ -187,7 +187,7 @@ public final class CompactBlocks {
             link.penalise(
                     20,
                     new Rejection(
-                            RejectionReason.NOT_CANONICAL, "a compact block names two transactions by one short id"));
+                            RejectionReason.NOT_CANONICAL, "a compact block has the same short id for two transactions"));
             return null;
         }
         return rebuild;
@@ -226,7 +226,7 @@ public final class CompactBlocks {
             link.penalise(
                     10,
                     new Rejection(
-                            RejectionReason.UNEXPECTED_MESSAGE, "transactions of a block that were not asked for"));
+                            RejectionReason.UNEXPECTED_MESSAGE, "the peer sent block transactions that were not requested"));
             return;
         }
         late.remove(link.key());
@@ -244,8 +244,7 @@ public final class CompactBlocks {
                     100,
                     new Rejection(
                             RejectionReason.WRONG_TRANSACTIONS_ROOT,
-                            "the transactions given for block " + answer.block()
-                                    + " are not those that its compact form names"));
+                            "the transactions sent for block " + answer.block() + " do not match its compact form"));
         }
         fail(attempt);
     }

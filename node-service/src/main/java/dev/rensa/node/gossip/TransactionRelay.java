@@ -44,7 +44,7 @@ public final class TransactionRelay {
     static final long SWEEP_MILLIS = 500;
 
     private static final Rejection SILENT =
-            new Rejection(RejectionReason.TIMED_OUT, "transactions were announced and then not given");
+            new Rejection(RejectionReason.TIMED_OUT, "the peer announced transactions but did not deliver them");
 
     private final Mempool mempool;
     private final TransactionIntake intake;

@@ -33,8 +33,7 @@ public record LinkFault(boolean cut, int delayMillis, int jitterMillis, int loss
                 || jitterMillis > MAX_DELAY_MILLIS
                 || lossPercent < 0
                 || lossPercent > MAX_LOSS_PERCENT) {
-            throw new IllegalArgumentException("a fault is out of its bounds: delay " + delayMillis + " ms, jitter "
-                    + jitterMillis + " ms, loss " + lossPercent + " %");
+            throw new IllegalArgumentException("a fault is out of range: delay " + delayMillis + " ms, jitter " + jitterMillis + " ms, loss " + lossPercent + " %");
         }
     }
 

@@ -29,12 +29,10 @@ public final class ChainExport {
      */
     public static void run(ChainView chain, Path file, ProgressBar progress) {
         if (chain.baseHeight() > 0) {
-            throw new MaintenanceException("This node began with the accounts behind block " + chain.baseHeight()
-                    + " (rensa.sync.mode=snapshot): the blocks up to it are not here, and without them the rest can be"
-                    + " imported nowhere. Export from a node that has every block.");
+            throw new MaintenanceException("This node joined from a snapshot at block " + chain.baseHeight() + " (rensa.sync.mode=snapshot). It lacks the blocks up to that height, so its export " + "could not be imported. Export from a node that has every block.");
         }
         if (Files.exists(file)) {
-            throw new MaintenanceException(file + " exists already; it is not overwritten. Choose another name.");
+            throw new MaintenanceException(file + " already exists; it is not overwritten. Choose another name.");
         }
         Path unfinished = file.resolveSibling(file.getFileName() + ".part");
         ChainHead head = chain.head();
@@ -51,8 +49,7 @@ public final class ChainExport {
             }
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new MaintenanceException("The file " + unfinished + " cannot be written: " + e.getMessage()
-                    + ". Make room or choose another place, and export again.");
+            throw new MaintenanceException("The file " + unfinished + " cannot be written: " + e.getMessage() + ". Free some space or choose another path, and export again.");
         }
         progress.say("Exported " + head.height() + " blocks to " + file + "; the last one is " + head.hash() + ".");
     }

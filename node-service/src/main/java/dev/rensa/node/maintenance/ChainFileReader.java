@@ -58,14 +58,13 @@ final class ChainFileReader {
         int version = reader.readU16();
         if (version != ChainFile.VERSION) {
             throw new MaintenanceException(
-                    "The file has version " + version + " of the format; this node knows version " + ChainFile.VERSION
-                            + ". Import it with the version of the node that exported it.");
+                    "The file has version " + version + " of the format; this node supports version " + ChainFile.VERSION + ". Import it with the version of the node that exported it.");
         }
         this.network = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         this.lastHeight = reader.readLong();
         this.lastHash = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         if (lastHeight < 0) {
-            throw new MaintenanceException("The file is damaged: it names a height beyond all heights.");
+            throw new MaintenanceException("The file is damaged: its height is out of range.");
         }
     }
 
@@ -92,21 +91,18 @@ final class ChainFileReader {
         String name = "block " + height + " of " + lastHeight;
         int length = new ByteReader(read(Integer.BYTES, name)).readInt();
         if (length < ChainFile.MIN_BLOCK_BYTES || length > ChainFile.MAX_BLOCK_BYTES) {
-            throw new MaintenanceException("The file is damaged: " + name + " is said to have "
-                    + Integer.toUnsignedString(length) + " bytes. What stands before it is taken.");
+            throw new MaintenanceException("The file is damaged: " + name + " declares " + Integer.toUnsignedString(length) + " bytes. The blocks before it were imported.");
         }
         byte[] bytes = read(length, name);
         BlockHeader header;
         try {
             header = BlockHeader.read(new ByteReader(bytes, 0, BlockHeader.BYTES));
         } catch (MalformedException e) {
-            throw new MaintenanceException("The file is damaged: " + name + " has no valid header ("
-                    + e.rejection().detail() + "). What stands before it is taken.");
+            throw new MaintenanceException("The file is damaged: " + name + " has no valid header (" + e.rejection().detail() + "). The blocks before it were imported.");
         }
         BlockHash hash = header.hash();
         if (header.height() != height || (height == lastHeight && !hash.equals(lastHash))) {
-            throw new MaintenanceException("The file is damaged: where " + name + " belongs stands block "
-                    + header.height() + " (" + hash + "). What stands before it is taken.");
+            throw new MaintenanceException("The file is damaged: expected " + name + ", found block " + header.height() + " (" + hash + "). The blocks before it were imported.");
         }
         return new RawBlock(header, hash, bytes);
     }
@@ -115,12 +111,11 @@ final class ChainFileReader {
         byte[] computed = digest.digest();
         byte[] stored = read(ChainFile.CHECKSUM_BYTES, "its checksum");
         if (!Arrays.equals(computed, stored)) {
-            throw new MaintenanceException("The file is damaged: its checksum is wrong. Every block that was taken"
-                    + " from it was checked by itself, so the chain is right as far as it goes.");
+            throw new MaintenanceException("The file is damaged: its checksum is wrong. Each imported block was validated, so the " + "imported part of the chain is correct.");
         }
         try {
             if (in.read() >= 0) {
-                throw new MaintenanceException("The file is damaged: it goes on behind its end.");
+                throw new MaintenanceException("The file is damaged: it has data after its end.");
             }
         } catch (IOException e) {
             throw new MaintenanceException("The file cannot be read: " + e.getMessage());
@@ -131,8 +126,7 @@ final class ChainFileReader {
         try {
             byte[] bytes = in.readNBytes(length);
             if (bytes.length < length) {
-                throw new MaintenanceException("The file ends in the midst of " + name
-                        + ": it was cut short. What stands before is taken; import a whole file to go on from there.");
+                throw new MaintenanceException("The file is truncated in the middle of " + name + ". The blocks before it were imported; import a complete file to continue.");
             }
             digest.update(bytes);
             return bytes;

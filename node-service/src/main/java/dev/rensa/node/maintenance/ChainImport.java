@@ -60,8 +60,7 @@ public final class ChainImport {
         } catch (IOException e) {
             throw new MaintenanceException("The file " + file + " cannot be read: " + e);
         }
-        progress.say("Took " + taken + " blocks; " + passedOver + " were here already. The chain ends in block "
-                + chain.head().height() + " (" + chain.head().hash() + ").");
+        progress.say("Imported " + taken + " blocks; " + passedOver + " were already stored. The chain ends in block " + chain.head().height() + " (" + chain.head().hash() + ").");
     }
 
     void run(InputStream in) {
@@ -131,8 +130,7 @@ public final class ChainImport {
     }
 
     private static MaintenanceException refused(long height, BlockHash hash, String why) {
-        return new MaintenanceException("Block " + height + " (" + hash + ") of the file is refused: " + why
-                + ". What stands before it is taken.");
+        return new MaintenanceException("Block " + height + " (" + hash + ") of the file is invalid: " + why + ". The blocks before it were imported.");
     }
 
     private void requireAtLeast(ChainFileReader file) {

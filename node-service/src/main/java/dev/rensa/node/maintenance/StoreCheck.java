@@ -54,7 +54,7 @@ public final class StoreCheck {
                 delete(scratch);
             }
         } catch (StorageException e) {
-            throw new MaintenanceException("The store is not sound: " + e.getMessage() + ".");
+            throw new MaintenanceException("The store is inconsistent: " + e.getMessage() + ".");
         } catch (IOException e) {
             throw new MaintenanceException("The scratch directory " + scratch + " cannot be used: " + e.getMessage());
         }
@@ -63,26 +63,16 @@ public final class StoreCheck {
     private void check(RocksStorage storage, RocksStorage rebuilt) {
         if (ChainAudit.isJoining(storage)) {
             throw new MaintenanceException(
-                    "This node is in the middle of joining from a snapshot: its accounts are those of"
-                            + " no block yet. Start it, let it finish, stop it and verify again.");
+                    "This node is still joining from a snapshot: its accounts are incomplete. Start it, let" + " it finish, stop it and verify again.");
         }
-        progress.say("Reading every file against its checksums …");
+        progress.say("Verifying the checksums of all files …");
         storage.checkFiles();
         ChainAudit audit = new ChainAudit(genesis, storage, rebuilt, progress, consensus);
         long headers = audit.checkHeaders();
         long begin = audit.begin()
-                .orElseThrow(() -> new MaintenanceException("This node began with the accounts behind block "
-                        + audit.baseHeight() + ", and no header is here yet that commits to accounts which can still"
-                        + " be restored. Verify again some checkpoints later, with"
-                        + " rensa.max-reorg-depth"
-                        + " at least twice the"
-                        + " checkpoint"
-                        + " interval"
-                        + " of " + genesis.checkpointInterval() + " blocks."));
+                .orElseThrow(() -> new MaintenanceException("This node joined from a snapshot at block " + audit.baseHeight() + ", and has no header yet that commits to accounts which can still be restored. Verify " + "again some checkpoints later, with rensa.max-reorg-depth at least twice the checkpoint" + " interval of " + genesis.checkpointInterval() + " blocks."));
         if (begin > 0) {
-            progress.say("This node began with the accounts behind block " + audit.baseHeight()
-                    + "; those behind block " + begin + " lead to the state root that a header commits to, and every"
-                    + " block above is applied to them again.");
+            progress.say("This node joined from a snapshot at block " + audit.baseHeight() + ". The accounts after block " + begin + " match the state root in a header. All later blocks are replayed on them.");
         }
         read = audit.baseHeight();
         BlockHash network = genesis.networkHash();
@@ -91,9 +81,7 @@ public final class StoreCheck {
             transactions += block.transactions().size();
         });
         long accounts = audit.compare();
-        progress.say("The store is sound: " + headers + " headers, " + audit.headHeight() + " blocks on the canonical"
-                + " chain with " + transactions + " transactions, " + accounts + " accounts; signatures "
-                + (signatures ? "checked." : "not checked (--signatures checks them too)."));
+        progress.say("The store is consistent: " + headers + " headers, " + audit.headHeight() + " blocks on the canonical chain with " + transactions + " transactions, " + accounts + " accounts; signatures " + (signatures ? "checked." : "not checked (--signatures checks them too)."));
     }
 
     /** The next height to read. A block weighs what it may weigh at most, as it is not known before it is read. */

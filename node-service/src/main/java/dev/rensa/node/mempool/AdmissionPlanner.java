@@ -98,6 +98,6 @@ final class AdmissionPlanner {
 
     private static Rejection alreadyKnown(Transaction transaction) {
         return new Rejection(
-                RejectionReason.ALREADY_KNOWN, "transaction " + transaction.id() + " waits here or is mined already");
+                RejectionReason.ALREADY_KNOWN, "transaction " + transaction.id() + " is already in the mempool or mined");
     }
 }

@@ -40,7 +40,7 @@ final class AdmissionRules {
         if (transaction.fee().isLessThan(minimumFee)) {
             return reject(
                     RejectionReason.FEE_BELOW_MINIMUM,
-                    "the fee is " + transaction.fee() + "; this network's genesis asks for at least " + minimumFee);
+                    "the fee is " + transaction.fee() + "; this network's genesis requires at least " + minimumFee);
         }
         long nextHeight = chain.head().height() + 1;
         if (transaction.isExpiredAt(nextHeight)) {
@@ -63,9 +63,7 @@ final class AdmissionRules {
         if (transaction.nonce() - next > limits.maxNonceGap()) {
             return reject(
                     RejectionReason.NONCE_TOO_FAR_AHEAD,
-                    "nonce " + transaction.nonce() + " is " + (transaction.nonce() - next)
-                            + " beyond the account's next nonce " + next + "; rensa.mempool.max-nonce-gap is "
-                            + limits.maxNonceGap() + ": send the nonces before it first");
+                    "nonce " + transaction.nonce() + " is " + (transaction.nonce() - next) + " beyond the account's next nonce " + next + "; rensa.mempool.max-nonce-gap is " + limits.maxNonceGap() + ": send the earlier nonces first");
         }
         return Optional.empty();
     }
@@ -98,23 +96,19 @@ final class AdmissionRules {
         }
         return reject(
                 RejectionReason.REPLACEMENT_FEE_TOO_LOW,
-                "nonce " + offered.nonce() + " is taken by transaction " + present.id() + " with a fee of "
-                        + present.fee() + "; replacing it needs a fee of at least " + needed + " mon");
+                "nonce " + offered.nonce() + " is used by transaction " + present.id() + " with a fee of " + present.fee() + "; replacing it needs a fee of at least " + needed + " mon");
     }
 
     Rejection senderLimit() {
         return new Rejection(
                 RejectionReason.SENDER_LIMIT,
-                "this sender has as many transactions waiting as one may: rensa.mempool.max-per-sender is "
-                        + limits.maxPerSender() + ". Send it again once some of them are mined");
+                "this sender has too many waiting transactions: rensa.mempool.max-per-sender is " + limits.maxPerSender() + ". Send it again once some of them are mined");
     }
 
     Rejection full(long neededFee) {
         return new Rejection(
                 RejectionReason.MEMPOOL_FULL,
-                "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes()
-                        + ". A transaction of this size is taken with a fee of at least " + neededFee
-                        + " mon; GET /fees tells what is usual");
+                "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes() + ". A transaction of this size needs a fee of at least " + neededFee + " mon; GET /fees shows current fees");
     }
 
     private static Optional<Rejection> reject(RejectionReason reason, String detail) {

@@ -146,8 +146,7 @@ public final class Mempool {
             evict(
                     expired,
                     RejectionReason.EXPIRED,
-                    "it was valid until height " + expired.transaction().validUntil()
-                            + " and was not mined until then: sign it anew with a later height");
+                    "it was valid until height " + expired.transaction().validUntil() + " and was not mined in time: sign it again with a later height");
         }
     }
 
@@ -274,14 +273,12 @@ public final class Mempool {
                 evict(
                         victim,
                         RejectionReason.SENDER_LIMIT,
-                        "an earlier nonce took its place: rensa.mempool.max-per-sender is " + limits.maxPerSender()
-                                + ". Send it again once some of this sender's transactions are mined");
+                        "it was evicted for a transaction with an earlier nonce: rensa.mempool.max-per-sender is " + limits.maxPerSender() + ". Send it again once some of this sender's transactions are mined");
             } else {
                 evict(
                         victim,
                         RejectionReason.MEMPOOL_FULL,
-                        "others paid more for its room: rensa.mempool.max-bytes is " + limits.maxBytes()
-                                + ". Send it again later or with a higher fee; GET /fees tells what is usual");
+                        "it was evicted for transactions with higher fees: rensa.mempool.max-bytes is " + limits.maxBytes() + ". Send it again later or with a higher fee; GET /fees shows current fees");
             }
         }
         SenderQueue queue = plan.queue();
@@ -308,8 +305,7 @@ public final class Mempool {
                 new Fate(
                         new Rejection(
                                 RejectionReason.REPLACED,
-                                "transaction " + by.id() + " of the same sender took its nonce " + by.nonce()
-                                        + " with a higher fee"),
+                                "it was replaced by transaction " + by.id() + ", which has the same sender, the same nonce " + by.nonce() + " and a higher fee"),
                         true,
                         nowMillis,
                         Optional.of(by.id())));
@@ -339,8 +335,7 @@ public final class Mempool {
                         transaction,
                         new Rejection(
                                 RejectionReason.NONCE_TOO_LOW,
-                                "another transaction of the same sender with its nonce " + transaction.nonce()
-                                        + " was mined: this one can never be"));
+                                "another transaction of the same sender with nonce " + transaction.nonce() + " was mined, so this one can never be mined"));
             }
         }
         settle(queue);

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class TransactionIntake {
 
     private static final Admission FAILED = new Admission.Refused(new Rejection(
-            RejectionReason.INTERNAL_ERROR, "the node failed to judge this transaction; its log says why"));
+            RejectionReason.INTERNAL_ERROR, "the node failed to validate this transaction; its log says why"));
 
     private final Mempool mempool;
     private final SignatureChecks checks;
@@ -151,7 +151,7 @@ public final class TransactionIntake {
     private static Admission badSignature(Transaction transaction) {
         return refused(new Rejection(
                 RejectionReason.INVALID_SIGNATURE,
-                "the signature of transaction " + transaction.id() + " does not hold for its sender on this network"));
+                "the signature of transaction " + transaction.id() + " is not valid for its sender on this network"));
     }
 
     private static Admission refused(Rejection rejection) {

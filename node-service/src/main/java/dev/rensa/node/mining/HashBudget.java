@@ -28,7 +28,7 @@ public final class HashBudget {
     public HashBudget(long hashesPerSecond, long nowNanos) {
         if (hashesPerSecond < 1 || hashesPerSecond > MAX_HASHES_PER_SECOND) {
             throw new IllegalArgumentException(
-                    "a hash cap lies between 1 and " + MAX_HASHES_PER_SECOND + " a second, not " + hashesPerSecond);
+                    "a hash cap must be between 1 and " + MAX_HASHES_PER_SECOND + " per second, not " + hashesPerSecond);
         }
         this.hashesPerSecond = hashesPerSecond;
         this.paidUntilNanos = nowNanos;

@@ -55,7 +55,7 @@ public final class NonceSearch {
             digest.update(hash);
             digest.digest(hash, 0, HASH_BYTES);
         } catch (DigestException e) {
-            throw new IllegalStateException("a SHA-256 digest always fits into 32 bytes", e);
+            throw new IllegalStateException("could not write a SHA-256 digest to 32 bytes", e);
         }
     }
 

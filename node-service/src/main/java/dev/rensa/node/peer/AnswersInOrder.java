@@ -115,7 +115,7 @@ public final class AnswersInOrder {
     /** Ends the connection of who asks more at once than an honest peer does. */
     public static void refuse(PeerLink link) {
         link.disconnect(
-                new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "more questions at once than are answered at once"));
+                new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent too many concurrent requests"));
     }
 
     private void serve(Customer customer) {

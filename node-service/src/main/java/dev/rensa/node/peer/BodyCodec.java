@@ -38,7 +38,7 @@ record BodyCodec<M extends Message>(
     static <T> List<T> within(int maximum, List<T> elements) {
         if (elements.size() > maximum) {
             throw new IllegalArgumentException(
-                    "a message of " + elements.size() + " elements is beyond its limit of " + maximum);
+                    "a message of " + elements.size() + " elements exceeds its limit of " + maximum);
         }
         return elements;
     }

@@ -24,6 +24,6 @@ final class ChannelBinding {
         if (session instanceof ExtendedSSLSession exporting) {
             return exporting.exportKeyingMaterialData(LABEL, new byte[0], Hash.LENGTH);
         }
-        throw new SSLException("this Java's TLS does not export keys, which binding proofs to the connection needs");
+        throw new SSLException("this Java runtime cannot export TLS keys, which are needed to bind proofs to the connection");
     }
 }

@@ -38,7 +38,7 @@ final class CloseReason {
                 ? new Rejection(
                         reason,
                         reason == RejectionReason.TLS_FAILED
-                                ? "the peer speaks TLS, and this node is not set to (rensa.peer.tls)"
+                                ? "the peer uses TLS, but this node does not (rensa.peer.tls)"
                                 : "the peer said goodbye: " + reason.code())
                 : new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "expected a goodbye");
         theirs = said;

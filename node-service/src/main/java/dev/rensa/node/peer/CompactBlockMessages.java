@@ -94,7 +94,7 @@ final class CompactBlockMessages {
             if (index <= last || index >= end) {
                 throw new MalformedException(
                         RejectionReason.NOT_CANONICAL,
-                        "places in a block must ascend and lie below " + end + ", found " + index + " behind " + last);
+                        "transaction indexes must ascend and be below " + end + ", found " + index + " after " + last);
             }
             last = index;
         }

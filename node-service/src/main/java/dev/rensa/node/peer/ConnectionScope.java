@@ -98,7 +98,7 @@ record ConnectionScope(
         if (!config.allowedKeys().isEmpty() && !config.allowedKeys().contains(hello.nodeKey())) {
             return Optional.of(new Rejection(
                     RejectionReason.NODE_KEY_NOT_ALLOWED,
-                    "node key " + hello.nodeKey() + " is not among those that this node allows"));
+                    "node key " + hello.nodeKey() + " is not on this node's allow-list"));
         }
         return Optional.empty();
     }

@@ -113,7 +113,7 @@ final class FrameBuffer {
         int length = ((head[0] & 0xff) << 24) | ((head[1] & 0xff) << 16) | ((head[2] & 0xff) << 8) | (head[3] & 0xff);
         if (handshakeOnly && head[1] == TLS_MAJOR_VERSION && (head[0] == TLS_ALERT || head[0] == TLS_HANDSHAKE)) {
             throw new MalformedException(
-                    RejectionReason.TLS_FAILED, "the peer speaks TLS, and this node is not set to (rensa.peer.tls)");
+                    RejectionReason.TLS_FAILED, "the peer uses TLS, but this node does not (rensa.peer.tls)");
         }
         if (length < FrameType.TYPE_BYTES || length > MessageLimits.MAX_FRAME_BYTES) {
             throw new MalformedException(
@@ -127,7 +127,7 @@ final class FrameBuffer {
     private void checkType() {
         FrameType type = headType();
         if (handshakeOnly && !type.isHandshake() && type != FrameType.GOODBYE) {
-            throw new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " came before the handshake ended");
+            throw new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " arrived before the handshake ended");
         }
         type.requireLength(declaredLength);
     }

@@ -175,7 +175,7 @@ enum FrameType {
     BodyCodec<?> codec() {
         if (codec == null) {
             throw new MalformedException(
-                    RejectionReason.UNEXPECTED_MESSAGE, this + " has no place behind the handshake");
+                    RejectionReason.UNEXPECTED_MESSAGE, this + " is not allowed after the handshake");
         }
         return codec;
     }

@@ -156,7 +156,7 @@ final class Handshake {
             return Step.refuse(new Rejection(
                     RejectionReason.INVALID_NODE_KEY_PROOF,
                     "the peer could not prove that it holds node key " + key
-                            + (binding.length == 0 ? "" : " on this very TLS connection")));
+                            + (binding.length == 0 ? "" : " on this TLS connection")));
         }
         proven = true;
         if (!dialed) {
@@ -169,7 +169,7 @@ final class Handshake {
 
     private Hello requireTheir() {
         if (their == null) {
-            throw new IllegalStateException("a proof is awaited only after a greeting");
+            throw new IllegalStateException("expected a hello before the proof");
         }
         return their;
     }
@@ -201,6 +201,6 @@ final class Handshake {
     }
 
     private static MalformedException unexpected(FrameType type) {
-        return new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " came out of turn in the handshake");
+        return new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " arrived out of order in the handshake");
     }
 }

@@ -84,7 +84,7 @@ record Hello(
 
     private static Hello read(ByteReader reader) {
         if (reader.readInt() != MAGIC) {
-            throw new MalformedException(RejectionReason.MALFORMED, "what connected does not speak Rensa's protocol");
+            throw new MalformedException(RejectionReason.MALFORMED, "the peer does not speak Rensa's protocol");
         }
         int version = reader.readU16();
         if (version != PROTOCOL_VERSION) {

@@ -54,7 +54,7 @@ final class LinkMessages {
         int number = reader.readU8();
         return RejectionReason.ofNumber(number)
                 .orElseThrow(() -> new MalformedException(
-                        RejectionReason.UNKNOWN_VERSION, "goodbye for reason " + number + ", which is unknown here"));
+                        RejectionReason.UNKNOWN_VERSION, "goodbye with unknown reason " + number));
     }
 
     private static byte[] bytesOf(ByteBuffer payload) {

@@ -89,7 +89,7 @@ final class LinkTable {
         if (outbound >= limits.maxOutbound()) {
             return Optional.of(new Rejection(
                     RejectionReason.TOO_MANY_PEERS,
-                    "this node is connected to the " + limits.maxOutbound() + " peers that it dials itself"));
+                    "this node has reached its limit of " + limits.maxOutbound() + " outbound peers"));
         }
         return open.size() >= limits.maxPeers() ? Optional.of(tooMany()) : Optional.empty();
     }
@@ -244,7 +244,7 @@ final class LinkTable {
     }
 
     private static Rejection banned() {
-        return new Rejection(RejectionReason.BANNED, "the node is banned for a while for what it did before");
+        return new Rejection(RejectionReason.BANNED, "the node is temporarily banned for misbehaviour");
     }
 
     private static Rejection alreadyConnected(NodeKey key) {
@@ -254,13 +254,12 @@ final class LinkTable {
     private Rejection tooMany() {
         return new Rejection(
                 RejectionReason.TOO_MANY_PEERS,
-                "the limit of " + limits.maxPeers() + " peers, at most " + limits.maxInbound()
-                        + " of them those who dial this node, is reached");
+                "the limit of " + limits.maxPeers() + " peers, at most " + limits.maxInbound() + " of them inbound, is reached");
     }
 
     /** What a dialer says that has enough peers, or only wanted to know who is there. */
     static Rejection enough() {
         return new Rejection(
-                RejectionReason.TOO_MANY_PEERS, "the node is there; this one has the peers that it dials itself");
+                RejectionReason.TOO_MANY_PEERS, "the node is reachable, but this node has enough outbound peers");
     }
 }

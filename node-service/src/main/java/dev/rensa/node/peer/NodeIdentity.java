@@ -104,7 +104,7 @@ public final class NodeIdentity {
             }
             channel.force(true);
         } catch (FileAlreadyExistsException e) {
-            throw new IOException("another process is making " + file + ": two nodes cannot share a data directory", e);
+            throw new IOException("another process is creating " + file + ": two nodes cannot share a data directory", e);
         } finally {
             Arrays.fill(secret, (byte) 0);
             Arrays.fill(text, (byte) 0);

@@ -133,7 +133,7 @@ final class PeerConnection implements PeerLink {
     public PeerInfo info() {
         PeerInfo known = info;
         if (known == null) {
-            throw new IllegalStateException("nothing is known of a peer before the handshake");
+            throw new IllegalStateException("peer information is not available before the handshake");
         }
         return known;
     }
@@ -182,7 +182,7 @@ final class PeerConnection implements PeerLink {
     public void penalise(int points, Rejection rejection) {
         if (scope.bans().scoreOf(key()).add(points)) {
             scope.bans().ban(key());
-            scope.log().warn(() -> "banned node " + key() + " (" + remoteAddress + ") for a while: " + rejection);
+            scope.log().warn(() -> "temporarily banned node " + key() + " (" + remoteAddress + "): " + rejection);
             disconnect(rejection);
         }
     }
@@ -247,7 +247,7 @@ final class PeerConnection implements PeerLink {
     private void becomeLink() {
         Hello their = handshake.their();
         if (their == null) {
-            throw new IllegalStateException("a handshake is complete only after both greetings");
+            throw new IllegalStateException("a handshake is complete only after both hellos");
         }
         info = scope.infoOf(their, dialed, remoteAddress);
         connectedSinceMillis = scope.clock().millis();
@@ -317,11 +317,11 @@ final class PeerConnection implements PeerLink {
         if (heartbeat.isSilent()) {
             timeOut("sent nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (heartbeat.isStalled(stalled)) {
-            timeOut("took nothing for " + scope.limits().silenceMillis() + " ms");
+            timeOut("read nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (tooSlow) {
-            timeOut("takes too little while others wait to be answered");
+            timeOut("reads too slowly while other peers wait for responses");
         } else if (inflow.isOverdue(now)) {
-            timeOut("sends a long message too slowly");
+            timeOut("sends a large message too slowly");
         } else {
             heartbeat.due().ifPresent(ping -> outgoing.offer(Frames.of(ping)));
         }

@@ -61,7 +61,7 @@ public record PeerLimits(
      */
     public PeerLimits {
         require(maxPeers >= 1 && maxPeers <= 10_000, "maxPeers", "lie in 1…10,000");
-        require(maxOutbound >= 1 && maxOutbound <= maxPeers, "maxOutbound", "lie in 1…maxPeers");
+        require(maxOutbound >= 1 && maxOutbound <= maxPeers, "maxOutbound", "be in 1…maxPeers");
         require(maxPerAddress >= 1, "maxPerAddress", "be at least 1");
         requireFrame(writeQueueBytes, "writeQueueBytes");
         require(inFlightMessages >= 1, "inFlightMessages", "be at least 1");

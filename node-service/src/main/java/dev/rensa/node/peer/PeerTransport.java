@@ -284,7 +284,7 @@ public final class PeerTransport implements AutoCloseable {
 
     private Rejection tlsFailed(NetSocket socket, Throwable failure) {
         Rejection rejection = TlsFailures.explain(failure);
-        scope.log().warn(() -> "no TLS with " + ConnectionScope.addressOf(socket) + ": " + rejection);
+        scope.log().warn(() -> "TLS with " + ConnectionScope.addressOf(socket) + " failed: " + rejection);
         socket.close();
         return rejection;
     }
@@ -299,7 +299,7 @@ public final class PeerTransport implements AutoCloseable {
 
     private static DialOutcome unreachable(PeerAddress address, Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
-            return refused(new Rejection(RejectionReason.TIMED_OUT, "nobody answered at " + address));
+            return refused(new Rejection(RejectionReason.TIMED_OUT, "no response from " + address));
         }
         String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return refused(new Rejection(RejectionReason.UNREACHABLE, "cannot connect to " + address + ": " + why));

@@ -27,7 +27,7 @@ public class PendingRequest {
     public static void endIfSilent(PeerLink link, long oldestSentMillis, long nowMillis) {
         if (oldestSentMillis < nowMillis - MAX_SILENCE_MILLIS) {
             link.disconnect(new Rejection(
-                    RejectionReason.TIMED_OUT, "no answer within " + MAX_SILENCE_MILLIS / 1_000 + " seconds"));
+                    RejectionReason.TIMED_OUT, "no response within " + MAX_SILENCE_MILLIS / 1_000 + " seconds"));
         }
     }
 

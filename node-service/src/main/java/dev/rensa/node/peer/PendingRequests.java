@@ -51,7 +51,7 @@ final class PendingRequests {
                 ? transactionsOwed == 0
                 : type.isAnswer() && owed.getOrDefault(type, 0) == 0;
         if (unasked) {
-            throw new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " came without a question");
+            throw new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " arrived without a request");
         }
     }
 
@@ -70,7 +70,7 @@ final class PendingRequests {
             if (transactions.isEmpty() || transactions.size() > transactionsOwed) {
                 throw new MalformedException(
                         RejectionReason.UNEXPECTED_MESSAGE,
-                        transactions.size() + " transactions came where " + transactionsOwed + " are owed");
+                        transactions.size() + " transactions arrived, but only " + transactionsOwed + " requested ones are outstanding");
             }
             transactionsOwed -= transactions.size();
         }

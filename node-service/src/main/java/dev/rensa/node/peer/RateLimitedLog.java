@@ -50,7 +50,7 @@ public final class RateLimitedLog {
         } else if (suppressed == 0) {
             log.log(level, sentence.get(), cause);
         } else {
-            log.log(level, sentence.get() + " (" + suppressed + " such lines were left out before)", cause);
+            log.log(level, sentence.get() + " (" + suppressed + " similar lines were suppressed)", cause);
         }
     }
 

@@ -53,7 +53,7 @@ public final class ShortIds {
     void write(ByteWriter writer, int maximum) {
         if (values.length > maximum) {
             throw new IllegalArgumentException(
-                    values.length + " short ids are beyond the limit of " + maximum + " a message");
+                    values.length + " short ids exceed the limit of " + maximum + " per message");
         }
         writer.writeU31(values.length);
         for (long value : values) {
@@ -65,11 +65,11 @@ public final class ShortIds {
         int count = reader.readU31();
         if (count > maximum) {
             throw new MalformedException(
-                    RejectionReason.SIZE_LIMIT, "a list of " + count + " elements is beyond its limit of " + maximum);
+                    RejectionReason.SIZE_LIMIT, "a list of " + count + " elements exceeds its limit of " + maximum);
         }
         if (count > reader.remaining() / BYTES) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "a list declares more elements than the bytes that are left can hold");
+                    RejectionReason.MALFORMED, "a list declares more elements than the remaining bytes can hold");
         }
         long[] values = new long[count];
         for (int i = 0; i < count; i++) {

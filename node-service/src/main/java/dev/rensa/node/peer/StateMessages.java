@@ -60,7 +60,7 @@ final class StateMessages {
         if (!pages.isEmpty() && pages.size() != BucketRoots.PAGES) {
             throw new MalformedException(
                     RejectionReason.MALFORMED,
-                    "bucket roots come in " + BucketRoots.PAGES + " pages or none, not " + pages.size());
+                    "bucket roots must have " + BucketRoots.PAGES + " pages or none, not " + pages.size());
         }
         return new Message.StateRoots(block, pages);
     }
@@ -79,7 +79,7 @@ final class StateMessages {
         requireRange(first, count, 1);
         int part = reader.readU16();
         if (part > 0 && count > 1) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a part is of one bucket, not of " + count);
+            throw new MalformedException(RejectionReason.MALFORMED, "a part must belong to one bucket, not to " + count);
         }
         return new Message.GetStateChunk(block, first, count, part);
     }
@@ -117,8 +117,7 @@ final class StateMessages {
         if (!canonical) {
             throw new MalformedException(
                     RejectionReason.NOT_CANONICAL,
-                    "no bucket has a part " + chunk.part() + " of " + parts + " with "
-                            + chunk.buckets().size() + " buckets or such a number of accounts");
+                    "part " + chunk.part() + " of " + parts + " with " + chunk.buckets().size() + " buckets is out of range or has an invalid number of accounts");
         }
     }
 
@@ -147,7 +146,7 @@ final class StateMessages {
     private static void requireRange(int first, int count, int least) {
         if (count < least || count > MessageLimits.MAX_CHUNK_BUCKETS || first + count > BucketRoots.BUCKETS) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "no chunk has " + count + " buckets from " + first + " on");
+                    RejectionReason.MALFORMED, "a chunk of " + count + " buckets starting at " + first + " is out of range");
         }
     }
 }

@@ -32,19 +32,18 @@ final class TlsFailures {
             return tooLong("the peer did not complete the TLS handshake in time (" + messageOf(failure) + ")");
         }
         if (find(failure, EndedException.class) != null) {
-            return tooLong(messageOf(failure) + ", probably because it took longer than the peer waits");
+            return tooLong(messageOf(failure) + ", probably because the peer timed out");
         }
         if (find(failure, ClosedChannelException.class) != null) {
             return new Rejection(RejectionReason.UNREACHABLE, "the peer closed the connection");
         }
         if (find(failure, NotSslRecordException.class) != null) {
-            return tls("the peer speaks without TLS, and this node is set to use it (rensa.peer.tls)");
+            return tls("the peer does not use TLS, but this node requires it (rensa.peer.tls)");
         }
         if (find(failure, CertPathBuilderException.class) != null
                 || find(failure, CertificateException.class) != null) {
             return tls(
-                    "the peer's certificate does not come from an authority of the trust store (rensa.peer.tls.trust): "
-                            + messageOf(failure));
+                    "the peer's certificate was not issued by an authority in the trust store " + "(rensa.peer.tls.trust): " + messageOf(failure));
         }
         SSLException refused = find(failure, SSLException.class);
         if (refused == null) {
@@ -52,7 +51,7 @@ final class TlsFailures {
         }
         String message = messageOf(refused);
         return message.toLowerCase(Locale.ROOT).contains("received fatal alert")
-                ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS: " + message)
+                ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS settings: " + message)
                 : tls("TLS with the peer failed: " + message);
     }
 

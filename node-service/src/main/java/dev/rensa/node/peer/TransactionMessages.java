@@ -58,7 +58,7 @@ final class TransactionMessages {
     private static boolean readFlag(ByteReader reader) {
         int flag = reader.readU8();
         if (flag > 1) {
-            throw new MalformedException(RejectionReason.NOT_CANONICAL, "a flag is 0 or 1, not " + flag);
+            throw new MalformedException(RejectionReason.NOT_CANONICAL, "a flag must be 0 or 1, not " + flag);
         }
         return flag == 1;
     }

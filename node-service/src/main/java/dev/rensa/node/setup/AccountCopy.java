@@ -65,7 +65,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
             }
             return new AccountCopy(genesis, balances.allocations());
         } catch (JsonProcessingException | InvalidGenesisException | MalformedException e) {
-            throw new SetupException(node + " does not answer as a node does: " + e.getMessage() + ".");
+            throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
         }
     }
 

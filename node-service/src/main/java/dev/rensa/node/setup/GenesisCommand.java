@@ -36,8 +36,7 @@ import picocli.CommandLine.Spec;
 /** Makes the genesis document of a quorum network, its validators' keys and the values for the chart. */
 @Command(
         name = "genesis",
-        description = "Makes a network of your own: its genesis document, the validators' keys and values for the Helm"
-                + " chart.",
+        description = "Creates your own network: its genesis document, the validators' keys and values for " + "the Helm chart.",
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class GenesisCommand implements Callable<Integer> {
@@ -49,25 +48,25 @@ final class GenesisCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--name", required = true, description = "name of the network, for people")
+    @Option(names = "--name", required = true, description = "display name of the network")
     private String name = "";
 
     @Option(names = "--symbol", description = "symbol of the coin, such as PTS (default: letters of the name)")
     private @Nullable String symbol;
 
-    @Option(names = "--supply", description = "all coins that will ever exist (default: ${DEFAULT-VALUE})")
+    @Option(names = "--supply", description = "total number of coins (default: ${DEFAULT-VALUE})")
     private String supply = "1000000";
 
     @Option(
             names = "--owner",
             description =
-                    "address that gets them; without it a new account, whose recovery words are written to a file")
+                    "address that receives the supply (default: a new account, whose recovery words are " + "written to a file)")
     private @Nullable String owner;
 
-    @Option(names = "--validators", description = "how many nodes vote, 1 to 63 (default: ${DEFAULT-VALUE})")
+    @Option(names = "--validators", description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
     private int validators = 4;
 
-    @Option(names = "--interval", description = "least time between blocks in milliseconds (default: ${DEFAULT-VALUE})")
+    @Option(names = "--interval", description = "minimum time between blocks in milliseconds (default: ${DEFAULT-VALUE})")
     private long intervalMillis = 1_000;
 
     @Option(
@@ -86,7 +85,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--for-tests",
             description =
-                    "gives the supply to the faucet, whose key everybody knows; production refuses such a network")
+                    "gives the supply to the faucet, whose key is public; production refuses such a network")
     private boolean forTests;
 
     @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")
@@ -125,7 +124,7 @@ final class GenesisCommand implements Callable<Integer> {
 
     private PrintWriter out() {
         if (spec == null) {
-            throw new IllegalStateException("picocli sets the specification before it calls a command");
+            throw new IllegalStateException("picocli has not set the command specification");
         }
         return spec.commandLine().getOut();
     }
@@ -179,7 +178,7 @@ final class GenesisCommand implements Callable<Integer> {
                                     keys.stream().map(PrivateKey::publicKey).toList()),
                             Duration.ofSeconds(heartbeatSeconds).toMillis())));
         } catch (InvalidGenesisException e) {
-            throw new SetupException("Such a network cannot be: " + e.getMessage() + ".");
+            throw new SetupException("The network is invalid: " + e.getMessage() + ".");
         }
     }
 
@@ -206,7 +205,7 @@ final class GenesisCommand implements Callable<Integer> {
                                     : address.substring(0, separator).toLowerCase(Locale.ROOT))
                     .key();
         } catch (InvalidAddressException e) {
-            throw new SetupException("--owner is refused: " + e.getMessage() + ".");
+            throw new SetupException("--owner is invalid: " + e.getMessage() + ".");
         }
     }
 
@@ -218,7 +217,7 @@ final class GenesisCommand implements Callable<Integer> {
             }
             return coins;
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new SetupException("--supply is refused: it must be a number of coins such as 1000000 or 2.5.");
+            throw new SetupException("--supply must be a number of coins such as 1000000 or 2.5.");
         }
     }
 

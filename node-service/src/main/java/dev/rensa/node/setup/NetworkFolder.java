@@ -53,7 +53,7 @@ final class NetworkFolder {
         for (String name : List.of(GENESIS, SECRETS, VALUES, WORDS)) {
             if (Files.exists(directory.resolve(name))) {
                 throw new SetupException(directory.resolve(name)
-                        + " exists already. Name another --directory, or move the files of the other network away.");
+                        + " already exists. Choose another --directory, or move the files of the other network away.");
             }
         }
     }
@@ -156,7 +156,7 @@ final class NetworkFolder {
     /** What the files are, for people. */
     List<String> describe(boolean withWords) {
         List<String> lines = new ArrayList<>();
-        lines.add(genesisFile() + "   the rules and first balances; every node needs it, and it is no secret");
+        lines.add(genesisFile() + "   the rules and initial balances; every node needs it, and it is not secret");
         lines.add(secretsFile() + "   the validators' keys and other secrets, for Kubernetes; keep it secret");
         lines.add(valuesFile() + "   values for the Helm chart");
         if (withWords) {

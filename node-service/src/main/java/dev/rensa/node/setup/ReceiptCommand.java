@@ -36,7 +36,7 @@ final class ReceiptCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "the receipt, as GET /transactions/ID/receipt answers")
+    @Parameters(paramLabel = "FILE", description = "the receipt from GET /transactions/ID/receipt")
     private Path file = Path.of("");
 
     @Option(names = "--genesis", required = true, description = "the genesis document of the network")
@@ -52,7 +52,7 @@ final class ReceiptCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (spec == null) {
-            throw new IllegalStateException("picocli sets the specification before it calls a command");
+            throw new IllegalStateException("picocli has not set the command specification");
         }
         Genesis genesis = genesis();
         PrintWriter out = spec.commandLine().getOut();
@@ -87,7 +87,7 @@ final class ReceiptCommand implements Callable<Integer> {
         try {
             return GenesisDocument.parse(read(genesisFile));
         } catch (InvalidGenesisException e) {
-            throw new SetupException("The genesis document is refused: " + e.getMessage() + ".");
+            throw new SetupException("The genesis document is invalid: " + e.getMessage() + ".");
         }
     }
 

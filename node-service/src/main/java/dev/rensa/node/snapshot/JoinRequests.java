@@ -114,7 +114,7 @@ final class JoinRequests {
         }
         PendingRequest question = peer.questions().peekFirst();
         if (question == null || !question.message().equals(expected)) {
-            link.penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "a state that was not asked for"));
+            link.penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent a state that was not requested"));
             return Optional.empty();
         }
         peer.questions().remove();

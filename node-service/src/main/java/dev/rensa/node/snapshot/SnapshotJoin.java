@@ -255,7 +255,7 @@ public final class SnapshotJoin {
 
     private void rootsProved(JoinPeer peer, BlockHash block, Optional<BucketRoots> proved) {
         if (proved.isEmpty()) {
-            refuted(peer, block, "bucket roots that do not lead to the state root");
+            refuted(peer, block, "the bucket roots do not match the state root");
         } else if (progress.state() == State.ROOTS && target.is(block) && chain.mayImport()) {
             imports.begin(block, proved.get());
             progressMillis = clock.millis();
@@ -284,7 +284,7 @@ public final class SnapshotJoin {
             questions.lacks(peer, answer.block());
         } else if (answer.buckets().size() > asked.count() || answer.part() != asked.part()) {
             release(asked);
-            questions.blame(peer, answer.block(), "other buckets than were asked for");
+            questions.blame(peer, answer.block(), "the peer sent buckets that were not requested");
         } else if (!isWanted(answer)) {
             release(asked);
         } else {
@@ -305,7 +305,7 @@ public final class SnapshotJoin {
 
     private void chunkProved(JoinPeer peer, Message.StateChunk answer, Message.GetStateChunk asked, boolean proved) {
         if (!proved) {
-            refuted(peer, answer.block(), "accounts that do not lead to the bucket root");
+            refuted(peer, answer.block(), "the accounts do not match the bucket root");
         }
         if (progress.state() != State.CHUNKS || !target.is(answer.block())) {
             return;

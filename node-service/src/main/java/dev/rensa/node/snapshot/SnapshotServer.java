@@ -59,7 +59,7 @@ public final class SnapshotServer {
                                 chunk,
                                 briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.CHUNK_FILL_BYTES))
                         .orElseGet(() -> new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
-            default -> throw new IllegalArgumentException("not a question for a state: " + question);
+            default -> throw new IllegalArgumentException("not a state request: " + question);
         };
     }
 

@@ -10,16 +10,16 @@ final class DiskErrors {
     static String advice(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (says(message, "no space left") || says(message, "disk quota exceeded")) {
-            return "the disk is full. Make room and start the node again; nothing confirmed is lost";
+            return "the disk is full. Free some space and start the node again; no confirmed data is lost";
         }
         if (says(message, "read-only file system")
                 || says(message, "permission denied")
                 || says(message, "operation not permitted")
                 || cause instanceof AccessDeniedException) {
-            return "it may not be written (" + message + "). Mend the permissions or the volume and start again";
+            return "it is not writable (" + message + "). Fix the permissions or the volume and start again";
         }
         if (says(message, "too many open files")) {
-            return "this process may not open more files (" + message + "). Raise the limit (ulimit -n) to 4,096";
+            return "this process has too many open files (" + message + "). Raise the limit (ulimit -n) to 4,096";
         }
         return message;
     }

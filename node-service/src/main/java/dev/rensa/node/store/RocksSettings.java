@@ -117,7 +117,7 @@ final class RocksSettings implements AutoCloseable {
             try {
                 object.close();
             } catch (Exception e) {
-                throw new IllegalStateException("releasing native memory does not fail", e);
+                throw new IllegalStateException("could not release native memory", e);
             }
         }
         natives.clear();

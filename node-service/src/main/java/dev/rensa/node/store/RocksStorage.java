@@ -274,7 +274,7 @@ public final class RocksStorage implements ChainStorage {
     private ColumnFamilyHandle family(Column column) {
         ColumnFamilyHandle family = families.get(column);
         if (family == null) {
-            throw new IllegalStateException("every column has a family: " + column);
+            throw new IllegalStateException("no column family for " + column);
         }
         return family;
     }

@@ -69,7 +69,7 @@ final class StoreFormat {
                                 : Files.readString(file).strip());
                 migrate(directory, found);
             } else if (Files.exists(database(directory, OLDEST)) || Files.exists(database(directory, version))) {
-                throw notANodes(directory, "has a store and no " + FILE + " file", null);
+                throw notANodes(directory, "has a store but no " + FILE + " file", null);
             } else {
                 write(file, version);
             }
@@ -121,9 +121,7 @@ final class StoreFormat {
             throw notANodes(directory, "has no valid " + FILE + " file", e);
         }
         if (found > version) {
-            throw new StorageException("the data directory " + directory + " has format " + found
-                    + ", written by a newer version of the node; this one knows formats up to " + version
-                    + ". Start the newer version, or use another directory");
+            throw new StorageException("the data directory " + directory + " has format " + found + ", written by a newer version of the node; this one supports formats up to " + version + ". Start the newer version, or use another directory");
         }
         if (found < 1) {
             throw notANodes(directory, "has a " + FILE + " file that says " + found, null);
@@ -140,8 +138,7 @@ final class StoreFormat {
 
     private static StorageException notANodes(Path directory, String finding, @Nullable Throwable cause) {
         return new StorageException(
-                "the data directory " + directory + " " + finding
-                        + ": is it a node's, and whole? Restore it from a backup, or give the node a directory of its own",
+                "the data directory " + directory + " " + finding + ": it is incomplete or does not belong to a node. Restore it from a backup, or give the" + " node a directory of its own",
                 cause);
     }
 

@@ -60,11 +60,7 @@ final class SyncMark implements AutoCloseable {
             long synced = read(channel);
             if (newest < synced) {
                 mark.close();
-                throw new StorageException("the store in " + directory + " is damaged: " + synced
-                        + " changes were confirmed on the disk, and only " + newest
-                        + " can be read, because its log is damaged or files are missing. Restore the directory from a"
-                        + " backup, or delete it and let the node catch up from its peers. Where neither can be, delete "
-                        + file + " to go on with what is left: the last blocks are lost then");
+                throw new StorageException("the store in " + directory + " is damaged: " + synced + " changes were confirmed on the disk, and only " + newest + " can be read, because its log is damaged or files are missing. Restore the directory " + "from a backup, or delete it and let the node catch up from its peers. If neither is " + "possible, delete " + file + " to continue with the remaining data; the newest blocks are then lost");
             }
             return mark;
         } catch (IOException e) {

@@ -70,7 +70,7 @@ final class BlockServer {
                 Optional.of(new Message.Bodies(
                         bodies(hashes, briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.BODIES_FILL_BYTES)));
             case Message.GetBlockTransactions places -> transactions(link, places);
-            default -> throw new IllegalArgumentException("not a question for blocks: " + question);
+            default -> throw new IllegalArgumentException("not a block request: " + question);
         };
     }
 
@@ -87,7 +87,7 @@ final class BlockServer {
             link.penalise(
                     100,
                     new Rejection(
-                            RejectionReason.UNEXPECTED_MESSAGE, "a place was asked for that the block does not have"));
+                            RejectionReason.UNEXPECTED_MESSAGE, "transaction index out of range"));
             return Optional.empty();
         }
         List<Transaction> given = places.stream().map(transactions::get).toList();

@@ -134,7 +134,7 @@ final class BodySync {
         BodyRequest request = peer.bodyRequests().pollFirst();
         if (request == null) {
             peer.link()
-                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "bodies that were not asked for"));
+                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent bodies that were not requested"));
             return;
         }
         List<EncodedBody> answered = bodies;
@@ -145,7 +145,7 @@ final class BodySync {
                             100,
                             new Rejection(
                                     RejectionReason.UNEXPECTED_MESSAGE,
-                                    "bodies beside those that were asked for, or not in the order of asking"));
+                                    "the peer sent extra bodies, or bodies in the wrong order"));
         }
         noteAnswer(peer, request, answered);
         List<UncheckedBlock> wanted = new ArrayList<>();

@@ -111,7 +111,7 @@ final class HeaderSync {
         HeaderRequest request = peer.headerRequest;
         if (request == null) {
             peer.link()
-                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "headers that were not asked for"));
+                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent headers that were not requested"));
             return;
         }
         request.timeout().cancel();
@@ -232,7 +232,7 @@ final class HeaderSync {
         entry.ifPresent(known -> {
             peer.proves(known);
             if (known.state() == BlockState.INVALID) {
-                refused(peer, known.header(), new Rejection(RejectionReason.INVALID_ANCESTOR, "its tip breaks a rule"));
+                refused(peer, known.header(), new Rejection(RejectionReason.INVALID_ANCESTOR, "the peer's tip breaks a rule"));
             } else if (clock.millis() >= peer.headersNotBeforeMillis) {
                 peer.trust();
             }
@@ -317,7 +317,7 @@ final class HeaderSync {
                         50,
                         new Rejection(
                                 RejectionReason.UNEXPECTED_MESSAGE,
-                                "headers that end below the work that was claimed for the tip"));
+                                "the headers have less work than the peer claimed for its tip"));
     }
 
     private Optional<BlockEntry> accepted(SyncPeer peer, HeaderOutcome outcome, List<BlockHeader> headers) {

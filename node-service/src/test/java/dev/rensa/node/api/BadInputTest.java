@@ -319,7 +319,7 @@ class BadInputTest {
                 .body("accepted", is(1))
                 .body("rejections.index", contains(1))
                 .body("rejections.code", contains("unknown-version"))
-                .body("rejections[0].detail", containsString("nothing from here on was read"));
+                .body("rejections[0].detail", containsString("the rest of the batch was not read"));
         get("/transactions/" + good.id()).statusCode(200);
     }
 

@@ -162,7 +162,7 @@ class MempoolApiTest {
         explain(second)
                 .body("code", equalTo("insufficient-funds"))
                 .body("queued.lackingMon", is(100))
-                .body("summary", containsString("100 mon are lacking"));
+                .body("summary", containsString("100 mon are missing"));
     }
 
     @Test

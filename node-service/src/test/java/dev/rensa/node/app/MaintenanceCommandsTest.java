@@ -38,7 +38,7 @@ class MaintenanceCommandsTest {
 
         assertThat(run("node", BusyNode.genesis(), "verify")).isZero();
         assertThat(text())
-                .contains("The store is sound: 13 headers, 12 blocks on the canonical chain with 240 transactions")
+                .contains("The store is consistent: 13 headers, 12 blocks on the canonical chain with 240 transactions")
                 .contains("signatures not checked");
 
         assertThat(run("node", BusyNode.genesis(), "verify", "--signatures")).isZero();
@@ -56,7 +56,7 @@ class MaintenanceCommandsTest {
 
         assertThat(run("node", BusyNode.genesis(), "verify")).isEqualTo(1);
         assertThat(text())
-                .contains("The store is not sound: the table of accounts is not what the blocks lead to: the entry "
+                .contains("The store is inconsistent: the table of accounts does not match the blocks: the entry "
                         + TestNetwork.account(1).toHex() + " is missing or different.");
     }
 
@@ -68,10 +68,10 @@ class MaintenanceCommandsTest {
         assertThat(run("first", BusyNode.genesis(), "export", file)).isZero();
         assertThat(run("second", BusyNode.genesis(), "import", file)).isZero();
         assertThat(run("second", BusyNode.genesis(), "verify", "--signatures")).isZero();
-        assertThat(text()).contains("Took 12 blocks").contains("The store is sound: 13 headers");
+        assertThat(text()).contains("Imported 12 blocks").contains("The store is consistent: 13 headers");
 
         assertThat(run("second", BusyNode.genesis(), "import", file)).isZero();
-        assertThat(text()).contains("Took 0 blocks; 12 were here already");
+        assertThat(text()).contains("Imported 0 blocks; 12 were already stored");
     }
 
     @Test
@@ -83,11 +83,11 @@ class MaintenanceCommandsTest {
 
         assertThat(run("joined", BusyNode.genesis(), "verify", "--signatures")).isZero();
         assertThat(text())
-                .contains("began with the accounts behind block " + base + "; those behind block " + base
-                        + " lead to the state root")
-                .contains("The store is sound");
+                .contains("joined from a snapshot at block " + base + ". The accounts after block " + base
+                        + " match the state root")
+                .contains("The store is consistent");
         assertThat(run("joined", BusyNode.genesis(), "export", "chain.rensa")).isEqualTo(1);
-        assertThat(text()).contains("the blocks up to it are not here").contains("Export from a node that has every");
+        assertThat(text()).contains("lacks the blocks up to that height").contains("Export from a node that has every");
     }
 
     @Test
@@ -138,7 +138,7 @@ class MaintenanceCommandsTest {
     @Test
     void shouldCreateNothingWhereThereIsNoNode() throws IOException {
         assertThat(run("nobody", BusyNode.genesis(), "verify")).isEqualTo(1);
-        assertThat(text()).contains("There is no node's data in");
+        assertThat(text()).contains("There is no node data in");
         assertThat(directory.resolve("nobody")).doesNotExist();
     }
 

@@ -156,7 +156,7 @@ class ChainAuditTest {
                 batch.delete(Column.META, Ledger.HEAD_KEY);
             }
         },
-        HEAD_ELSEWHERE("the head is said to be") {
+        HEAD_ELSEWHERE("the stored head is") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 Block fork = test.tree.blocks().stream()
@@ -239,7 +239,7 @@ class ChainAuditTest {
                         Records.encodeBody(new Block(block.header(), List.of())));
             }
         },
-        BODY_OF_A_FORK("is another one's") {
+        BODY_OF_A_FORK("belongs to another block") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 Block fork = test.fork();
@@ -253,7 +253,7 @@ class ChainAuditTest {
                 batch.delete(Column.UNDO, test.headKey());
             }
         },
-        UNDO_OF_ANOTHER("would be undone to other accounts") {
+        UNDO_OF_ANOTHER("does not restore the previous accounts") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.put(
@@ -263,7 +263,7 @@ class ChainAuditTest {
                                 List.of(new Records.Prior(TestNetwork.account(77), new Account(Amount.ofMon(1), 1)))));
             }
         },
-        BALANCE("the table of accounts is not what the blocks lead to") {
+        BALANCE("the table of accounts does not match the blocks") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.put(
@@ -272,7 +272,7 @@ class ChainAuditTest {
                         Records.encode(new Account(Amount.ofMon(1), 0)));
             }
         },
-        ACCOUNT_FROM_NOWHERE("is too many") {
+        ACCOUNT_FROM_NOWHERE("is unexpected") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.put(
@@ -281,7 +281,7 @@ class ChainAuditTest {
                         Records.encode(new Account(Amount.ofMon(1), 0)));
             }
         },
-        POSITION_MISSING("the index of transactions is not what the blocks lead to") {
+        POSITION_MISSING("the index of transactions does not match the blocks") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 test.storage.scan(Column.POSITIONS, new byte[0], null, (key, value) -> {
@@ -291,7 +291,7 @@ class ChainAuditTest {
                 });
             }
         },
-        BUCKET_ROOT("the table of bucket roots is not what the accounts lead to") {
+        BUCKET_ROOT("the table of bucket roots does not match the accounts") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 BucketRoots roots = BucketTable.load(test.storage).roots();
@@ -299,7 +299,7 @@ class ChainAuditTest {
                         roots, roots.with(Map.of(4_711, test.head.header().transactionsRoot())), batch);
             }
         },
-        STATE_ROOT("the table of state roots is not what the blocks lead to") {
+        STATE_ROOT("the table of state roots does not match the blocks") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.put(

@@ -47,7 +47,7 @@ class JoinedChainAuditTest {
         storage.commit(new StorageBatch()
                 .put(Column.ACCOUNTS, account(4_711).toBytes(), Records.encode(new Account(Amount.ofMon(1), 0))));
 
-        assertThatThrownBy(this::audit).hasMessageContaining("do not lead to the state root that a header commits to");
+        assertThatThrownBy(this::audit).hasMessageContaining("do not match the state root in the header");
     }
 
     @Test

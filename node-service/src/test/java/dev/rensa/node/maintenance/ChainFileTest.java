@@ -68,7 +68,7 @@ class ChainFileTest {
         assertThat(exported).hasBinaryContent(file);
         assertThat(target.head().hash()).isEqualTo(SOURCE.chain().head().hash());
         assertThat(persisted).isPositive();
-        assertThat(text()).contains("Exported 30 blocks", "Took 30 blocks; 0 were here already");
+        assertThat(text()).contains("Exported 30 blocks", "Imported 30 blocks; 0 were already stored");
         assertThat(directory).isDirectoryNotContaining("glob:**.part");
     }
 
@@ -78,7 +78,7 @@ class ChainFileTest {
 
         assertThatThrownBy(() -> ChainExport.run(SOURCE.chain(), precious, progress))
                 .isInstanceOf(MaintenanceException.class)
-                .hasMessageContaining("exists already");
+                .hasMessageContaining("already exists");
 
         assertThat(precious).hasContent("mine");
     }
@@ -102,7 +102,7 @@ class ChainFileTest {
 
         assertThatThrownBy(() -> importer().run(new ByteArrayInputStream(whole, 0, length)))
                 .isInstanceOf(MaintenanceException.class)
-                .hasMessageContaining("it was cut short");
+                .hasMessageContaining("is truncated");
     }
 
     @Test
@@ -171,7 +171,7 @@ class ChainFileTest {
 
         assertThatThrownBy(() -> importer().run(new ByteArrayInputStream(longer)))
                 .isInstanceOf(MaintenanceException.class)
-                .hasMessageContaining("behind its end");
+                .hasMessageContaining("after its end");
     }
 
     @Test

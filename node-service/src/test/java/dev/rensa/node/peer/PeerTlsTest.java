@@ -189,9 +189,9 @@ class PeerTlsTest {
         Rejection fromSecure = refusal(secure.dial(plain));
 
         assertThat(fromPlain.reason()).isEqualTo(RejectionReason.TLS_FAILED);
-        assertThat(fromPlain.detail()).contains("the peer speaks TLS");
+        assertThat(fromPlain.detail()).contains("the peer uses TLS");
         assertThat(fromSecure.reason()).isEqualTo(RejectionReason.TLS_FAILED);
-        assertThat(fromSecure.detail()).contains("the peer speaks without TLS");
+        assertThat(fromSecure.detail()).contains("the peer does not use TLS");
         assertThat(plain.untold() + secure.untold()).isZero();
     }
 
@@ -209,7 +209,7 @@ class PeerTlsTest {
                 .join());
 
         assertThat(refusal.reason()).isEqualTo(RejectionReason.INVALID_NODE_KEY_PROOF);
-        assertThat(refusal.detail()).contains("this very TLS connection");
+        assertThat(refusal.detail()).contains("this TLS connection");
         assertThat(a.untold() + b.untold()).isZero();
         middle.close().toCompletionStage().toCompletableFuture().join();
     }

@@ -127,7 +127,7 @@ class SendBudgetTest {
             assertThat(asked)
                     .as("whoever takes everything is heard, though %d bytes wait", sender.transport.sendingBytes())
                     .isTrue();
-            assertThat(ends).isNotEmpty().allMatch(why -> why.contains("takes too little"));
+            assertThat(ends).isNotEmpty().allMatch(why -> why.contains("reads too slowly"));
             assertThat(sender.transport.links()).contains(toBrisk);
         }
         for (Wire wire : trickling) {

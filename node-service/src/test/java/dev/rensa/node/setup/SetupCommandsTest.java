@@ -77,7 +77,7 @@ class SetupCommandsTest {
 
         assertThat(run("genesis", "--name", "ours")).isEqualTo(1);
 
-        assertThat(text()).contains("exists already");
+        assertThat(text()).contains("already exists");
         assertThat(genesis("network")).isEqualTo(before);
     }
 
@@ -106,10 +106,10 @@ class SetupCommandsTest {
 
         assertThat(text())
                 .contains("Missing required option: '--name=")
-                .contains("--supply is refused")
+                .contains("--supply must be a number")
                 .contains("--supply must be more than 0")
                 .contains("--validators must be 1 to 63, not 64")
-                .contains("--owner is refused")
+                .contains("--owner is invalid")
                 .contains("`heartbeatMillis`")
                 .contains("The file nowhere.json cannot be read");
         assertThat(directory.resolve("network")).doesNotExist();

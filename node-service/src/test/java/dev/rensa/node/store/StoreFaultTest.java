@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that fills up, refuses, loses or alters what was written: a sentence that says so, and nothing confirmed is lost. */
+/** A disk that fills up, refuses, loses or alters what was written: a sentence that says so, and no confirmed data is lost. */
 class StoreFaultTest {
     private static final int VALUE_BYTES = 1_000;
 
@@ -39,7 +39,7 @@ class StoreFaultTest {
                             }
                         })
                         .isInstanceOf(StorageException.class)
-                        .hasMessageContaining("the disk is full. Make room and start the node again");
+                        .hasMessageContaining("the disk is full. Free some space and start the node again");
                 assertThat(confirmed[0]).isGreaterThan(1_000);
             }
             disk.resize(64);
@@ -61,12 +61,12 @@ class StoreFaultTest {
             disk.makeReadOnly();
             assertThatThrownBy(() -> RocksStorage.open(home))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("it may not be written")
+                    .hasMessageContaining("it is not writable")
                     .hasMessageContaining("Read-only file system")
                     .hasMessageNotContaining("another node");
             assertThatThrownBy(() -> RocksStorage.open(disk.path().resolve("new")))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("it may not be written");
+                    .hasMessageContaining("it is not writable");
 
             disk.makeWritable();
             try (RocksStorage storage = RocksStorage.open(home)) {

@@ -54,7 +54,7 @@ public record Address(String prefix, PublicKey key) {
         byte[] symbols = parts.symbols();
         if (symbols[0] != VERSION) {
             throw new InvalidAddressException(
-                    "the address is of version " + symbols[0] + ", this network knows version " + VERSION + " only");
+                    "the address has version " + symbols[0] + ", this network supports only version " + VERSION);
         }
         return new Address(expectedPrefix, PublicKey.of(toKey(symbols)));
     }

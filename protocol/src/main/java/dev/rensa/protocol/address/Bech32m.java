@@ -83,7 +83,7 @@ final class Bech32m {
         // Only the prefix may contain the separator's character, so the last one separates.
         int separator = text.lastIndexOf(SEPARATOR);
         if (separator < 0) {
-            throw new InvalidAddressException("the text has no separator `1` behind a network's prefix");
+            throw new InvalidAddressException("the text has no separator `1` after the network prefix");
         }
         if (separator == 0) {
             throw new InvalidAddressException("the text has no prefix before the separator `1`");
@@ -126,8 +126,7 @@ final class Bech32m {
 
     /** The complaint about a character behind the prefix that stands for nothing; positions are counted from 1. */
     static InvalidAddressException notASymbol(String text, int index) {
-        return new InvalidAddressException("character " + (index + 1) + " is " + quote(text.charAt(index))
-                + ", which no address contains behind its prefix");
+        return new InvalidAddressException("character " + (index + 1) + " is " + quote(text.charAt(index)) + ", which is not allowed after the prefix of an address");
     }
 
     private static void requireOneCase(String text) {
@@ -137,14 +136,14 @@ final class Bech32m {
             char character = text.charAt(i);
             if (!isPrintable(character)) {
                 throw new InvalidAddressException(
-                        "character " + (i + 1) + " is " + quote(character) + ", which no address contains");
+                        "character " + (i + 1) + " is " + quote(character) + ", which is not allowed in an address");
             }
             lower |= character >= 'a' && character <= 'z';
             upper |= isUpperCase(character);
         }
         if (lower && upper) {
             throw new InvalidAddressException(
-                    "the text mixes upper and lower case; an address is written in one of them");
+                    "the text mixes upper and lower case; an address must use only one of them");
         }
     }
 

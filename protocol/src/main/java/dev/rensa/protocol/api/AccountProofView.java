@@ -107,7 +107,7 @@ public record AccountProofView(
 
     private AccountProof proof(PublicKey key) {
         if (statePath == null || hasGap(statePath) || hasGap(bucketPath) || hasGap(bucket)) {
-            throw new IllegalArgumentException("the proof leaves out what it consists of");
+            throw new IllegalArgumentException("the proof is incomplete");
         }
         List<Hash> toState = hashes(statePath);
         if (bucket != null && index == null && bucketSize == null && bucketPath == null) {
@@ -120,7 +120,7 @@ public record AccountProofView(
             MerkleProof path = new MerkleProof(index, bucketSize, hashes(bucketPath));
             return new AccountProof.Present(account, path, toState);
         }
-        throw new IllegalArgumentException("a proof shows either the way up from the account or its whole bucket");
+        throw new IllegalArgumentException("a proof must contain either the account's Merkle path or its whole bucket");
     }
 
     /** Whoever answers may leave out what it likes: nothing about an answer is certain before it is verified. */
@@ -134,7 +134,7 @@ public record AccountProofView(
 
     private static List<Hash> hashes(List<String> hexes) {
         if (hexes.size() > BucketRoots.PATH_LENGTH * 2) {
-            throw new IllegalArgumentException("no path has " + hexes.size() + " hashes");
+            throw new IllegalArgumentException("a path cannot have " + hexes.size() + " hashes");
         }
         return hexes.stream().map(Hash::fromHex).toList();
     }

@@ -74,7 +74,7 @@ public final class ByteReader {
     public int readU31() {
         int value = readInt();
         if (value < 0) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a 32-bit number is beyond 2^31 - 1");
+            throw new MalformedException(RejectionReason.MALFORMED, "a 32-bit number exceeds 2^31 - 1");
         }
         return value;
     }
@@ -88,7 +88,7 @@ public final class ByteReader {
     public long readU63() {
         long value = readLong();
         if (value < 0) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a 64-bit number is beyond 2^63 - 1");
+            throw new MalformedException(RejectionReason.MALFORMED, "a 64-bit number exceeds 2^63 - 1");
         }
         return value;
     }
@@ -121,7 +121,7 @@ public final class ByteReader {
         int length = readU16();
         if (length > maximum) {
             throw new MalformedException(
-                    RejectionReason.SIZE_LIMIT, "a field of " + length + " bytes is beyond its limit of " + maximum);
+                    RejectionReason.SIZE_LIMIT, "a field of " + length + " bytes exceeds its limit of " + maximum);
         }
         return readBytes(length);
     }
@@ -137,11 +137,11 @@ public final class ByteReader {
         int count = readU31();
         if (count > maximum) {
             throw new MalformedException(
-                    RejectionReason.SIZE_LIMIT, "a list of " + count + " elements is beyond its limit of " + maximum);
+                    RejectionReason.SIZE_LIMIT, "a list of " + count + " elements exceeds its limit of " + maximum);
         }
         if ((long) count * smallestElement > remaining()) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "a list declares more elements than the bytes that are left can hold");
+                    RejectionReason.MALFORMED, "a list declares more elements than the remaining bytes can hold");
         }
         List<T> list = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -154,7 +154,7 @@ public final class ByteReader {
     public void expectEnd() {
         if (position != end) {
             throw new MalformedException(
-                    RejectionReason.TRAILING_BYTES, remaining() + " bytes are left over behind the end");
+                    RejectionReason.TRAILING_BYTES, remaining() + " bytes are left over after the end");
         }
     }
 
@@ -162,7 +162,7 @@ public final class ByteReader {
         if (length < 0 || length > end - position) {
             throw new MalformedException(
                     RejectionReason.MALFORMED,
-                    "the bytes end too early: " + length + " wanted, " + (end - position) + " left");
+                    "the bytes end too early: " + length + " needed, " + (end - position) + " left");
         }
         int at = position;
         position += length;

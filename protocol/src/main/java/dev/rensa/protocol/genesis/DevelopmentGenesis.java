@@ -53,7 +53,7 @@ public final class DevelopmentGenesis {
     private static String read() {
         try (InputStream stream = Objects.requireNonNull(
                 DevelopmentGenesis.class.getResourceAsStream("development.json"),
-                "development.json is packaged here")) {
+                "the resource development.json is missing")) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

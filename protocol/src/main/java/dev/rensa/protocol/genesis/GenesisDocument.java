@@ -84,9 +84,7 @@ public record GenesisDocument(
                     json,
                     new InvalidGenesisException(
                             "/timestampMillis",
-                            "`timestampMillis` is " + begin + ", more than " + MAX_AHEAD.toDays()
-                                    + " days ahead of this machine's clock (" + now.truncatedTo(ChronoUnit.SECONDS)
-                                    + "): no block could be made before. Correct it, or the clock"));
+                            "`timestampMillis` is " + begin + ", more than " + MAX_AHEAD.toDays() + " days ahead of this machine's clock (" + now.truncatedTo(ChronoUnit.SECONDS) + "): no block could be made before that time. Correct it, or the clock"));
         }
         return genesis;
     }

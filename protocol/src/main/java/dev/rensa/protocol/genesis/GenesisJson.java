@@ -41,7 +41,7 @@ final class GenesisJson {
         try {
             return JSON.writeValueAsString(document);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record of strings and numbers can always be written", e);
+            throw new IllegalStateException("could not write the genesis as JSON", e);
         }
     }
 
@@ -56,7 +56,7 @@ final class GenesisJson {
         } catch (JsonProcessingException e) {
             throw new InvalidGenesisException(line(e) + sentence(e));
         } catch (IOException e) {
-            throw new IllegalStateException("a text can always be read", e);
+            throw new IllegalStateException("could not read from a string", e);
         }
     }
 
@@ -77,7 +77,7 @@ final class GenesisJson {
             }
             return 0;
         } catch (IOException e) {
-            throw new IllegalStateException("the document was read before", e);
+            throw new IllegalStateException("could not parse the document a second time", e);
         }
     }
 
@@ -97,13 +97,13 @@ final class GenesisJson {
     private static String mismatched(MismatchedInputException e) {
         Class<?> type = e.getTargetType();
         if (e.getPath().isEmpty()) {
-            return "a genesis is one JSON object and nothing else";
+            return "a genesis must be a single JSON object";
         }
         if (type == long.class || type == int.class) {
             return name(e) + " must be a whole number";
         }
         if (type == String.class) {
-            return name(e) + " must be a text";
+            return name(e) + " must be a string";
         }
         if (type != null && List.class.isAssignableFrom(type)) {
             return name(e) + " must be a list";

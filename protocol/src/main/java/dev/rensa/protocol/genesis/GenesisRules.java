@@ -61,11 +61,11 @@ final class GenesisRules {
             long supply = Math.multiplyExact(Math.multiplyExact(subsidy.mon(), halvingInterval), 2L);
             for (int i = 0; i < allocations.size(); i++) {
                 Allocation allocation = allocations.get(i);
-                require(!allocation.amount().isZero(), "allocations", "must not hold an allocation of 0");
+                require(!allocation.amount().isZero(), "allocations", "must not contain an allocation of 0");
                 require(
                         i == 0 || !allocations.get(i - 1).account().equals(allocation.account()),
                         "allocations",
-                        "must hold one allocation an account: add them up");
+                        "must contain one allocation per account: add them up");
                 supply = Math.addExact(supply, allocation.amount().mon());
             }
         } catch (ArithmeticException e) {

@@ -41,7 +41,7 @@ public final class ExtendedKey implements AutoCloseable {
         byte[] chainCode = Arrays.copyOfRange(digest, KEY_LENGTH, digest.length);
         Arrays.fill(digest, (byte) 0);
         if (!Secp256k1.get().secKeyVerify(key)) {
-            throw new IllegalArgumentException("this seed leads to no valid key: take another mnemonic");
+            throw new IllegalArgumentException("this seed gives no valid key: use another mnemonic");
         }
         return new ExtendedKey(key, chainCode);
     }
@@ -103,7 +103,7 @@ public final class ExtendedKey implements AutoCloseable {
             mac.init(new SecretKeySpec(hmacKey, "HmacSHA512"));
             return mac.doFinal(message);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK provides HMAC-SHA512", e);
+            throw new IllegalStateException("HMAC-SHA512 is not available", e);
         }
     }
 }

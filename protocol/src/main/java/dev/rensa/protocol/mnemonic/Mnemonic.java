@@ -48,7 +48,7 @@ public final class Mnemonic implements AutoCloseable {
      */
     public static Mnemonic generate(SecureRandom random, int words) {
         if (!FRESH_WORD_COUNTS.contains(words)) {
-            throw new InvalidMnemonicException("a fresh mnemonic has 12 or 24 words");
+            throw new InvalidMnemonicException("a new mnemonic has 12 or 24 words");
         }
         byte[] entropy = new byte[words * BITS_PER_WORD * 32 / 33 / 8];
         random.nextBytes(entropy);
@@ -101,7 +101,7 @@ public final class Mnemonic implements AutoCloseable {
         }
         if (!NUMBERED.matcher(text).matches()) {
             throw new InvalidMnemonicException(
-                    "each word of a numbered mnemonic stands after its number: 1. unveil 2. …");
+                    "each word of a numbered mnemonic must follow its number: 1. unveil 2. …");
         }
         String[] sorted = new String[words.length];
         for (int i = 0; i < words.length; i++) {
@@ -122,7 +122,7 @@ public final class Mnemonic implements AutoCloseable {
         if ((bits[entropyBytes] & 0xff) >>> shift != checksum(entropy) >>> shift) {
             Arrays.fill(entropy, (byte) 0);
             throw new InvalidMnemonicException(
-                    "the checksum of this mnemonic does not hold: a word is wrong or two have changed places");
+                    "the checksum of this mnemonic does not match: a word is wrong or two are swapped");
         }
         return new Mnemonic(entropy);
     }
@@ -151,7 +151,7 @@ public final class Mnemonic implements AutoCloseable {
                     .generateSecret(spec)
                     .getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK provides PBKDF2 with HMAC-SHA512", e);
+            throw new IllegalStateException("PBKDF2 with HMAC-SHA512 is not available", e);
         } finally {
             spec.clearPassword();
             Arrays.fill(sentence, '\0');

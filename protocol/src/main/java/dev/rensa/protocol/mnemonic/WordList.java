@@ -33,7 +33,7 @@ final class WordList {
     private static List<String> read() {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(
                 Objects.requireNonNull(
-                        WordList.class.getResourceAsStream("bip39-english.txt"), "the word list is packaged here"),
+                        WordList.class.getResourceAsStream("bip39-english.txt"), "the word list resource is missing"),
                 StandardCharsets.UTF_8))) {
             List<String> words = reader.lines().toList();
             if (words.size() != SIZE) {

@@ -20,7 +20,7 @@ public record Amount(long mon) implements Comparable<Amount> {
 
     public Amount {
         if (mon < 0) {
-            throw new ArithmeticException("an amount is never negative: " + mon);
+            throw new ArithmeticException("an amount must not be negative: " + mon);
         }
     }
 

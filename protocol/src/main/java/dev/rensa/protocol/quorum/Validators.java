@@ -28,7 +28,7 @@ public record Validators(List<PublicKey> keys) {
             throw new IllegalArgumentException("there must be 1 to " + MAX_SIZE + " validators, not " + keys.size());
         }
         if (keys.stream().distinct().count() < keys.size()) {
-            throw new IllegalArgumentException("a validator is named twice");
+            throw new IllegalArgumentException("a validator is listed twice");
         }
         if (keys.getFirst().isZero()) {
             throw new IllegalArgumentException("the zero key cannot be a validator");

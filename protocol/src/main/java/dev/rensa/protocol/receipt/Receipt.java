@@ -71,7 +71,7 @@ public record Receipt(
         ReceiptDocument document = ReceiptDocument.parse(json);
         Receipt receipt = decode(document);
         if (!receipt.toDocument().equals(document)) {
-            throw new InvalidReceiptException("its digits are not written as nodes write them");
+            throw new InvalidReceiptException("its hexadecimal digits are not in canonical form");
         }
         return receipt;
     }
@@ -98,7 +98,7 @@ public record Receipt(
 
     private static MerklePath.Step step(String text) {
         if (!text.startsWith("<") && !text.startsWith(">")) {
-            throw new IllegalArgumentException("a step of the path begins with < or >");
+            throw new IllegalArgumentException("a step of the path must begin with < or >");
         }
         return new MerklePath.Step(text.startsWith("<"), Hash.fromHex(text.substring(1)));
     }
@@ -116,14 +116,14 @@ public record Receipt(
      */
     public BlockHeader verify(Genesis genesis) throws InvalidReceiptException {
         BlockHash network = genesis.networkHash();
-        require(networkHash.equals(network), "it is of another network than the genesis document");
+        require(networkHash.equals(network), "it belongs to another network, not to that of the genesis document");
         QuorumRules rules = genesis.quorum()
                 .orElseThrow(() -> new InvalidReceiptException("blocks of this network are mined and never final"));
         require(!headers.isEmpty(), "it has no header");
         require(transaction.isSignedFor(network), "the transaction's signature is wrong");
         require(
                 path.root(transaction.id()).equals(headers.getFirst().transactionsRoot()),
-                "the block does not hold the transaction");
+                "the block does not contain the transaction");
         for (int i = 1; i < headers.size(); i++) {
             require(headers.get(i).parent().equals(headers.get(i - 1).hash()), "its headers do not follow each other");
         }

@@ -54,7 +54,7 @@ public record ReceiptDocument(
         try {
             return JSON.writeValueAsString(this);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record of strings can always be written", e);
+            throw new IllegalStateException("could not write the receipt as JSON", e);
         }
     }
 
@@ -72,11 +72,11 @@ public record ReceiptDocument(
             throw new InvalidReceiptException("it is not the JSON of a receipt");
         }
         if (document == null || document.receipt() != VERSION) {
-            throw new InvalidReceiptException("only version " + VERSION + " of receipts is known");
+            throw new InvalidReceiptException("only version " + VERSION + " of receipts is supported");
         }
         if (!document.toJson().equals(text)) {
             throw new InvalidReceiptException(
-                    "its JSON is not written as nodes write it: it was changed, or formatted");
+                    "its JSON is not in canonical form: it was changed or reformatted");
         }
         return document;
     }

@@ -37,13 +37,13 @@ final class BucketPage {
     static BucketPage decode(byte[] bytes) {
         if (bytes.length < BITMAP_BYTES || bytes.length != BITMAP_BYTES + count(bytes) * Hash.LENGTH) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "a page of bucket roots is not as long as its bitmap says");
+                    RejectionReason.MALFORMED, "the length of a page of bucket roots does not match its bitmap");
         }
         BucketPage page = new BucketPage(bytes.clone());
         for (int offset = BITMAP_BYTES; offset < bytes.length; offset += Hash.LENGTH) {
             if (Hash.of(bytes, offset).equals(EmptySubtrees.EMPTY_BUCKET)) {
                 throw new MalformedException(
-                        RejectionReason.NOT_CANONICAL, "a page of bucket roots spells an empty bucket out");
+                        RejectionReason.NOT_CANONICAL, "a page of bucket roots lists an empty bucket");
             }
         }
         return page;

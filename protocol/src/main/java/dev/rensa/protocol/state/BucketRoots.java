@@ -61,7 +61,7 @@ public final class BucketRoots {
     public static BucketRoots decode(List<byte[]> encoded) {
         if (encoded.size() != PAGES) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "bucket roots come in " + PAGES + " pages, not " + encoded.size());
+                    RejectionReason.MALFORMED, "bucket roots must have " + PAGES + " pages, not " + encoded.size());
         }
         List<BucketPage> pages = new ArrayList<>(PAGES);
         for (byte[] page : encoded) {

@@ -41,7 +41,7 @@ public record StateBucket(List<AccountState> accounts) {
         if (!read.isOrdered(bucket)) {
             throw new MalformedException(
                     RejectionReason.NOT_CANONICAL,
-                    "the accounts of bucket " + bucket + " do not ascend or lie elsewhere");
+                    "the accounts of bucket " + bucket + " are not in ascending order or belong to another bucket");
         }
         return read;
     }

@@ -107,7 +107,7 @@ public final class Transaction {
         Amount fee = Amount.ofMon(reader.readU63());
         if (amount.mon() > Long.MAX_VALUE - fee.mon()) {
             throw new MalformedException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount and fee together are beyond 2^63 - 1 mon");
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount and fee together exceed 2^63 - 1 mon");
         }
         long validUntil = reader.readU63();
         int memoLength = reader.readU16();

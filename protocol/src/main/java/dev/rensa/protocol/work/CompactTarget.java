@@ -65,7 +65,7 @@ public final class CompactTarget {
      */
     public static CompactTarget fromTarget(BigInteger target) {
         if (target.signum() <= 0 || target.bitLength() > 256) {
-            throw new IllegalArgumentException("a target lies between 1 and 2^256 - 1");
+            throw new IllegalArgumentException("a target must be between 1 and 2^256 - 1");
         }
         int bits = encode(target);
         return new CompactTarget(bits, decode(bits));
@@ -122,14 +122,14 @@ public final class CompactTarget {
         int size = bits >>> 24;
         int mantissa = bits & MANTISSA_MASK;
         if ((bits & SIGN_BIT) != 0) {
-            throw invalid(bits, "names a negative number");
+            throw invalid(bits, "encodes a negative number");
         }
         BigInteger target = BigInteger.valueOf(mantissa).shiftLeft(8 * (size - MANTISSA_BYTES));
         if (target.signum() == 0) {
             throw invalid(bits, "names zero");
         }
         if (target.bitLength() > 256) {
-            throw invalid(bits, "names a number of more than 256 bits");
+            throw invalid(bits, "encodes a number of more than 256 bits");
         }
         return target;
     }

@@ -25,7 +25,7 @@ public record Work(BigInteger value) implements Comparable<Work> {
      */
     public Work {
         if (value.signum() < 0 || value.bitLength() > 8 * LENGTH) {
-            throw new IllegalArgumentException("work lies between 0 and 2^256 - 1");
+            throw new IllegalArgumentException("work must be between 0 and 2^256 - 1");
         }
     }
 

@@ -88,7 +88,7 @@ class AddressTest {
         String text = Bech32m.encode("rns", symbols);
 
         assertThatThrownBy(() -> Address.parse(text, "rns"))
-                .hasMessage("the address is of version 2, this network knows version 1 only");
+                .hasMessage("the address has version 2, this network supports only version 1");
     }
 
     @Test

@@ -88,7 +88,7 @@ class MutatedBytesTest {
 
         assertThatThrownBy(() -> Block.decode(bytes))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("more elements than the bytes that are left");
+                .hasMessageContaining("more elements than the remaining bytes");
     }
 
     private <T> int mutate(byte[] original, Function<byte[], T> decoder, Function<T, byte[]> encoder) {

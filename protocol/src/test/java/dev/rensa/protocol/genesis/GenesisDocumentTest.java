@@ -120,7 +120,7 @@ class GenesisDocumentTest {
                 "timestampMillis\": 1767225600000 | timestampMillis\": \"2026-01-01\" | line 5: `timestampMillis` must be a whole",
                 "name\": \"A network\" | name\": null | line 2: `name` is null",
                 "name\": \"A network\" | name\": \"\" | line 2: `name` must have 1 to 64",
-                "name\": \"A network\" | name\": [\"a\"] | line 2: `name` must be a text",
+                "name\": \"A network\" | name\": [\"a\"] | line 2: `name` must be a string",
                 "\"name\": \"A network\", | '' | line 20: missing: `name`",
                 "1f00a7c5 | 1f00 | line 6: `easiestTargetBits`: a compact target has eight hexadecimal digits",
                 "1e37ec8e | 1e37ec8g | line 7: `initialTargetBits`",

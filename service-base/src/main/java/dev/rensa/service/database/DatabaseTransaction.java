@@ -94,7 +94,7 @@ public final class DatabaseTransaction {
             cause.addSuppressed(e);
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "A database connection is kept out of the pool: its transaction could not be ended",
+                    "A database connection was not returned to the pool: its transaction could not be ended",
                     cause);
             return false;
         }

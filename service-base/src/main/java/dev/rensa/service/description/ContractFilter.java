@@ -196,7 +196,7 @@ public final class ContractFilter implements OASFilter {
                 .addAPIResponse(
                         "default",
                         OASFactory.createAPIResponse()
-                                .description("A problem document (RFC 9457); `code` is the reason, for programs")
+                                .description("A problem document (RFC 9457); `code` is the machine-readable reason")
                                 .content(content));
     }
 
@@ -214,8 +214,8 @@ public final class ContractFilter implements OASFilter {
         return OASFactory.createSchema()
                 .addType(Schema.SchemaType.OBJECT)
                 .description("A server-sent event")
-                .addProperty("event", text("Which kind it is"))
-                .addProperty("id", text("Its place, for the header `Last-Event-ID`"))
+                .addProperty("event", text("The event type"))
+                .addProperty("id", text("The event id, for the header `Last-Event-ID`"))
                 .addProperty(
                         "data",
                         text("JSON").contentMediaType("application/json").contentSchema(data))
@@ -227,15 +227,15 @@ public final class ContractFilter implements OASFilter {
                 .addType(Schema.SchemaType.OBJECT)
                 .description("An error (RFC 9457)")
                 .addProperty("type", text("`urn:rensa:problem:` and the code"))
-                .addProperty("title", text("The code in words"))
+                .addProperty("title", text("A human-readable form of the code"))
                 .addProperty(
                         "status",
                         OASFactory.createSchema()
                                 .addType(Schema.SchemaType.INTEGER)
                                 .format("int32")
                                 .description("The HTTP status"))
-                .addProperty("detail", text("What was wrong, which limit or setting it met, and what to do"))
-                .addProperty("code", text("The reason, for programs"))
+                .addProperty("detail", text("What was wrong, which limit or setting applies, and what to do"))
+                .addProperty("code", text("The machine-readable reason"))
                 .required(List.of("type", "title", "status", "code"));
     }
 

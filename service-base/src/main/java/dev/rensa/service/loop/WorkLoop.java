@@ -86,7 +86,7 @@ public final class WorkLoop implements AutoCloseable {
                 // close() interrupts; the loop's condition decides.
             } catch (RuntimeException | Error e) {
                 if (!closed) {
-                    LOG.log(System.Logger.Level.ERROR, thread.getName() + " failed; it is tried again", e);
+                    LOG.log(System.Logger.Level.ERROR, thread.getName() + " failed; retrying", e);
                     rest();
                 }
             }

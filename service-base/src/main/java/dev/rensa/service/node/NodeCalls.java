@@ -78,8 +78,7 @@ public final class NodeCalls {
     /** Asks for something that every node has. */
     public <T> T require(Supplier<@Nullable T> call) throws NodeTroubleException {
         return ask(call)
-                .orElseThrow(() -> new NodeTroubleException("the service at " + url
-                        + " does not know a path that every node has: is it a node, of this version?"));
+                .orElseThrow(() -> new NodeTroubleException("the service at " + url + " lacks a path of the node API: is it a node of this version?"));
     }
 
     /**
@@ -110,13 +109,13 @@ public final class NodeCalls {
             throw trouble(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeTroubleException("interrupted while the node at " + url + " was asked", e);
+            throw new NodeTroubleException("interrupted while waiting for the node at " + url, e);
         }
     }
 
     private <T> T present(@Nullable T answer) throws NodeTroubleException {
         if (answer == null) {
-            throw new NodeTroubleException("the node at " + url + " gave an empty answer");
+            throw new NodeTroubleException("the node at " + url + " sent an empty response");
         }
         return answer;
     }

@@ -83,7 +83,7 @@ public final class NodeSources {
                 LOG.log(System.Logger.Level.INFO, "The name {0} resolves again", name.host());
             }
         } catch (UnknownHostException e) {
-            String trouble = "the name " + name.host() + " does not resolve; it is asked again every few seconds";
+            String trouble = "the name " + name.host() + " does not resolve; it is looked up again every few seconds";
             if (troubles.put(key, trouble) == null) {
                 LOG.log(System.Logger.Level.WARNING, "No nodes from DNS: {0}", trouble);
             }
@@ -100,8 +100,7 @@ public final class NodeSources {
 
     private static URI requireBase(String settings, URI url) {
         if (url.getHost() == null || !("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
-            throw new IllegalArgumentException(settings + ".nodes: `" + url
-                    + "` is not a node's base address; it looks like http://127.0.0.1:8080");
+            throw new IllegalArgumentException(settings + ".nodes: `" + url + "` is not a node's base address; expected a URL such as http://127.0.0.1:8080");
         }
         return url;
     }
@@ -116,8 +115,7 @@ public final class NodeSources {
             return new HostPort(name.substring(0, colon), port);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    settings + ".dns-names: `" + name
-                            + "` is not host:port; it looks like rensa-node.default.svc.cluster.local:8080",
+                    settings + ".dns-names: `" + name + "` is not host:port; expected a value such as rensa-node.default.svc.cluster.local:8080",
                     e);
         }
     }
