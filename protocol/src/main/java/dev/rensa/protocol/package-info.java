@@ -1,4 +1,4 @@
-/** What a chain is: types, codec, hashing, signatures, Merkle trees and work. No Quarkus, no I/O. */
+/** The data model of the chain: types, codec, hashing, signatures, Merkle trees and work. No Quarkus, no I/O. */
 @NullMarked
 package dev.rensa.protocol;
 

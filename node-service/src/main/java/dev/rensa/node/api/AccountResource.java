@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Accounts at the head of the chain, and what they had at the latest committed checkpoint, provable against a header. */
+/** Serves accounts at the head of the chain, and proofs of their state at the latest committed checkpoint. */
 public class AccountResource implements AccountApi {
 
     private final ChainView chain;
@@ -66,14 +66,17 @@ public class AccountResource implements AccountApi {
         long interval = chain.genesis().checkpointInterval();
         throw new ProblemException(
                 RejectionReason.NOT_READY,
-                "no state is available for a proof: a header commits to a state one interval (" + interval + " blocks) later, and a restarted node keeps only the states that it can restore. Try " + "again after the next two checkpoints");
+                "no state is available for a proof: a header commits to a state one interval (" + interval
+                        + " blocks) later, and a restarted node keeps only the states that it can restore. Try "
+                        + "again after the next two checkpoints");
     }
 
     private static AccountProofView view(Address address, CommittedState committed, CheckpointState.Proving proving) {
         AccountProof proof = proving.proof()
                 .orElseThrow(() -> new ProblemException(
                         RejectionReason.SIZE_LIMIT,
-                        "proving the absence of this account needs the " + proving.inBucket() + " accounts of its bucket; a response contains at most " + CheckpointState.MAX_SHOWN));
+                        "proving the absence of this account needs the " + proving.inBucket()
+                                + " accounts of its bucket; a response contains at most " + CheckpointState.MAX_SHOWN));
         AccountState account =
                 proof instanceof AccountProof.Present present ? present.account() : AccountState.absent(address.key());
         return AccountProofView.of(address, account, committed.state().height(), committed.header(), proof);

@@ -13,7 +13,10 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 import org.jspecify.annotations.Nullable;
 
-/** Lets administrative calls pass with the admin key, or from this machine where no key is set, and through no proxy here. */
+/**
+ * Requires the admin key for administrative calls. If no key is set, it allows only calls from this machine that do not
+ * come through a proxy.
+ */
 @ApplicationScoped
 class AdminGuard {
 
@@ -34,7 +37,8 @@ class AdminGuard {
         }
         return RequestOrigin.of(request).isOfThisMachine()
                 ? null
-                : refuse("this call needs an admin key, and this node has none (rensa.admin-key): it accepts the" + " call only from its own machine, and not through a proxy");
+                : refuse("this call needs an admin key, and this node has none (rensa.admin-key): it accepts the"
+                        + " call only from its own machine, and not through a proxy");
     }
 
     private static @Nullable Response checkKey(String expected, @Nullable String given) {

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what answers of megabytes hold together: while they are made and until their readers have taken them. Others wait in
- * turn; a reader who takes nothing meanwhile is cut.
+ * Limits the total memory of large responses, from their creation until the client has read them. Further requests wait
+ * in order. A client that reads nothing while others wait is disconnected.
  */
 @ApplicationScoped
 class AnswerBudget {
@@ -66,8 +66,7 @@ class AnswerBudget {
         RouteProblems.refuseUnread(
                 routing,
                 HttpProblems.of(new Rejection(
-                        RejectionReason.NOT_READY,
-                        "the memory for large responses is in use; try again in a second")));
+                        RejectionReason.NOT_READY, "the memory for large responses is in use; try again in a second")));
     }
 
     private static long millis() {

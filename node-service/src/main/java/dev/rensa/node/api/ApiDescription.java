@@ -13,8 +13,7 @@ import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 
 /**
- * The sentences of {@code /q/openapi}. They stand here, since the contract's interface, of which the description is made,
- * knows no OpenAPI.
+ * The summaries in {@code /q/openapi}. They are defined here because the contract interfaces do not depend on OpenAPI.
  */
 @OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = 2)
 public final class ApiDescription implements OASFilter {
@@ -25,13 +24,16 @@ public final class ApiDescription implements OASFilter {
             Map.entry("GET /blocks/{block}", "A block by hash, height or `tip`"),
             Map.entry("GET /blocks/{block}/raw", "The canonical bytes of a block"),
             Map.entry("GET /transactions/{id}", "A transaction, mined or waiting"),
-            Map.entry("GET /transactions/{id}/proof", "A Merkle proof that a block contains a transaction; verifying it needs only the header"),
+            Map.entry(
+                    "GET /transactions/{id}/proof",
+                    "A Merkle proof that a block contains a transaction; verifying it needs only the header"),
             Map.entry("POST /transactions", "Submit a signed transaction, as JSON or in its canonical bytes"),
             Map.entry("POST /transactions/batch", "Submit up to 10,000 transactions, as JSON lines or packed"),
             Map.entry("GET /headers", "A page of the canonical chain's headers, without bodies"),
             Map.entry(
                     "GET /explain/transactions/{id}",
-                    "Why a transaction is not mined yet: its position by fee, what it waits for, or why it " + "left the mempool"),
+                    "Why a transaction is not mined yet: its position by fee, what it waits for, or why it "
+                            + "left the mempool"),
             Map.entry("GET /mempool", "A page of the mempool by fee, by arrival, or of one sender"),
             Map.entry("GET /mempool/info", "Statistics and limits of the mempool"),
             Map.entry("GET /fees", "Fee estimates for the next block, and for the next 5 and 20 blocks"),
@@ -39,7 +41,9 @@ public final class ApiDescription implements OASFilter {
             Map.entry(
                     "GET /accounts/{address}/proof",
                     "An account at the latest committed checkpoint, with a Merkle proof against a header"),
-            Map.entry("GET /peers", "Connected peers, and all other known addresses with the reason why they are not connected"),
+            Map.entry(
+                    "GET /peers",
+                    "Connected peers, and all other known addresses with the reason why they are not connected"),
             Map.entry("GET /status", "The status of the node"),
             Map.entry("GET /genesis", "The rules of the network"),
             Map.entry("GET /forks", "Tips of all known branches"),
@@ -50,11 +54,15 @@ public final class ApiDescription implements OASFilter {
             Map.entry("GET /lab", "Whether the lab is enabled, and its active faults"),
             Map.entry("PUT /lab/validator", "Let this validator lie or stay silent (administrative)"),
             Map.entry("PUT /lab/links", "Cut several links, or add delay or loss to them (administrative)"),
-            Map.entry("PUT /lab/links/{nodeKey}", "Cut the link to one node, or add delay or loss to it (administrative)"),
+            Map.entry(
+                    "PUT /lab/links/{nodeKey}",
+                    "Cut the link to one node, or add delay or loss to it (administrative)"),
             Map.entry("GET /validators", "The validators and their participation"),
             Map.entry("PUT /validators/{nodeKey}", "Vote for a node to become a validator (administrative)"),
             Map.entry("DELETE /validators/{nodeKey}", "Vote for the removal of a validator (administrative)"),
-            Map.entry("POST /validators/resume", "Resume voting although this validator has lost its vote records (administrative)"),
+            Map.entry(
+                    "POST /validators/resume",
+                    "Resume voting although this validator has lost its vote records (administrative)"),
             Map.entry("GET /transactions/{id}/receipt", "A document that proves offline that a transaction is final"),
             Map.entry("DELETE /lab/links", "Heal all links (administrative)"),
             Map.entry("DELETE /lab/links/{nodeKey}", "Heal the link to one node (administrative)"));

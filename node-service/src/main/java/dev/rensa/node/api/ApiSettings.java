@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the API needs to know of the configuration.
+ * The settings of the API.
  *
- * @param adminKey what administrative calls must bring; without one they answer on loopback alone
- * @param maxTransactionBodyBytes largest body of a single submission
- * @param maxBatch most transactions of a batch
- * @param allowedHosts names beside this machine's own under which clients of this machine may call the node
+ * @param adminKey required for administrative calls; without one they are allowed only on loopback
+ * @param maxTransactionBodyBytes maximum body size of a single submission
+ * @param maxBatch maximum number of transactions in a batch
+ * @param allowedHosts additional host names that clients on this machine may use to call the node
  */
 public record ApiSettings(
         Optional<String> adminKey, int maxTransactionBodyBytes, int maxBatch, Set<String> allowedHosts) {

@@ -4,7 +4,7 @@ import dev.rensa.service.limit.MinimumPace;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One body on its way here: what it holds of the memory, and whether it comes fast enough. Safe for use by several threads. */
+/** Tracks the memory use and the speed of a request body that is being received. Thread-safe. */
 final class ArrivingBody {
 
     /** Where it lies in the context of its request. */

@@ -14,7 +14,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes blocks as the API shows them. */
+/** Converts blocks to their API form. */
 @Singleton
 class BlockViews {
 

@@ -13,9 +13,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what the bodies of all requests together take of the memory. A body's bytes are taken as they are read, and given
- * back with the answer; who finds no room is told to come again. Bodies that hold a single transaction are not counted:
- * {@link Submissions} bounds those.
+ * Limits the total memory of all request bodies. Bytes are reserved as they are read and released with the response. If
+ * no memory is left, the client is asked to retry. Bodies with a single transaction are not counted, because
+ * {@link Submissions} limits those.
  */
 @ApplicationScoped
 class BodyBudget {
@@ -73,7 +73,8 @@ class BodyBudget {
     static Rejection noRoom() {
         return new Rejection(
                 RejectionReason.NOT_READY,
-                "the memory for request bodies is in use (twice " + RouteProblems.MAX_BODY_SETTING + ", at most half of it per address); try again in a second");
+                "the memory for request bodies is in use (twice " + RouteProblems.MAX_BODY_SETTING
+                        + ", at most half of it per address); try again in a second");
     }
 
     /** Whose a body is; null for this machine, which is everybody on it. */

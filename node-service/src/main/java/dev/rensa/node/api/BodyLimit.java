@@ -14,8 +14,8 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the bytes of a body as they are read: against its own limit where it comes in chunks and so does not say beforehand
- * how long it is, and against the memory for all bodies where it may be a large one ({@link BodyBudget}).
+ * Counts the bytes of a request body as they are read. A chunked body declares no length, so it is checked against its
+ * size limit here. A body that may be large also counts against the {@link BodyBudget}.
  */
 @Provider
 public class BodyLimit implements ReaderInterceptor {

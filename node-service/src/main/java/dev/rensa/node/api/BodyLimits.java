@@ -4,7 +4,10 @@ import io.quarkus.runtime.configuration.MemorySize;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** How large bodies may be. A bean of its own that is made when first asked: {@link BodyLimit} exists before the settings do. */
+/**
+ * The size limits of request bodies. This is a separate, lazy bean because {@link BodyLimit} is created before the
+ * settings are available.
+ */
 @ApplicationScoped
 class BodyLimits {
 

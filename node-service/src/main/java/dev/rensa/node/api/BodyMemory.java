@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory for the bodies of all requests together, taken as their bytes arrive: who sends nothing holds nothing. One address
- * holds half of it at most. Safe for use by several threads.
+ * The memory shared by all request bodies. It is reserved as bytes arrive, so an idle client holds none. One address
+ * can use at most half of it. Thread-safe.
  */
 final class BodyMemory {
 

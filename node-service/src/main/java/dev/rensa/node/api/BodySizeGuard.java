@@ -7,7 +7,7 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a body that declares itself too large for a single transaction before it is parsed. */
+/** Rejects a body before parsing if its declared length is too large for a single transaction. */
 @ApplicationScoped
 class BodySizeGuard {
 

@@ -14,11 +14,14 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps web pages from using the node through the browser of somebody who may. A page of another origin is known by its
- * Origin header (cross-site request forgery); without CORS headers it does not see what it reads, so only what changes
- * something is refused to it. A page that made its own name point to this machine (DNS rebinding) has the node's origin and
- * would see everything; it is known by a Host header that is none of this machine's names. A host that is an address was
- * never looked up, so reading is free to it.
+ * Prevents web pages from using the node through the browser of an authorised user.
+ *
+ * <p>Cross-site request forgery is detected by the Origin header. Without CORS headers a page of another origin cannot
+ * read responses, so only its modifying requests are rejected.
+ *
+ * <p>With DNS rebinding, a page points its own name at this machine. It then has the node's origin and could read
+ * everything. This is detected by a Host header that is not a name of this machine. An IP address as host involves no
+ * DNS lookup, so it may always read.
  */
 @ApplicationScoped
 class BrowserGuard {
@@ -49,20 +52,21 @@ class BrowserGuard {
     /** Judges where a request comes from that changes something. */
     Optional<String> judge(RequestOrigin origin) {
         if (origin.lostPortAtProxy()) {
-            return Optional.of(
-                    "the proxy in front of this node dropped the port from the Host header, so the page " + "appears to have another origin: configure the proxy to forward the whole header " + "(nginx: proxy_set_header Host $http_host)");
+            return Optional.of("the proxy in front of this node dropped the port from the Host header, so the page "
+                    + "appears to have another origin: configure the proxy to forward the whole header "
+                    + "(nginx: proxy_set_header Host $http_host)");
         }
         if (origin.isOfForeignPage()) {
-            return Optional.of(
-                    "this call comes from a web page of another origin: call the node directly, without an " + "Origin header");
+            return Optional.of("this call comes from a web page of another origin: call the node directly, without an "
+                    + "Origin header");
         }
         return judgeName(origin);
     }
 
     private Optional<String> judgeName(RequestOrigin origin) {
         if (origin.isUnderForeignName(settings.allowedHosts())) {
-            return Optional.of(
-                    "this call comes from this machine, but its Host header is not a name of this machine: " + "use localhost, or add the name to rensa.api.allowed-hosts");
+            return Optional.of("this call comes from this machine, but its Host header is not a name of this machine: "
+                    + "use localhost, or add the name to rensa.api.allowed-hosts");
         }
         return Optional.empty();
     }

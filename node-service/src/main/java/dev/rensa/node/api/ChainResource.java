@@ -175,7 +175,8 @@ public class ChainResource implements ChainApi {
         if (HASH.matcher(name).matches()) {
             return body(BlockHash.fromHex(name));
         }
-        throw RequestChecks.malformed("a block is identified by its hash (64 hexadecimal digits), its height, or `tip`");
+        throw RequestChecks.malformed(
+                "a block is identified by its hash (64 hexadecimal digits), its height, or `tip`");
     }
 
     private ProblemException aboveTip(long height) {

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest events, numbered. Events of a type are kept from when somebody first listens to it until some time after
- * the last one left, so that a node to which nobody listens does no work for it. Not safe for threads: {@link EventStream}
- * holds its lock.
+ * A numbered buffer of the newest events. Events of a type are kept from the first subscription until some time after
+ * the last subscriber leaves, so a node without subscribers does no work for them. Not thread-safe: the lock of
+ * {@link EventStream} guards it.
  */
 final class EventBuffer {
 

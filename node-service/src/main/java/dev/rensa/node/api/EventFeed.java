@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the event stream: it reads the common buffer at its own pace, so however slow it is, it takes no memory.
- * Events are handed over by whichever thread finds both an event and demand, one at a time.
+ * One client of the event stream. It reads the shared buffer at its own speed, so a slow client needs no extra memory.
+ * Any thread that finds both an event and demand delivers it, but only one thread at a time.
  */
 final class EventFeed implements Flow.Subscription {
 

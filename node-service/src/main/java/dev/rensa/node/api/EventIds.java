@@ -3,7 +3,9 @@ package dev.rensa.node.api;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ids of events, {@code epoch-number}: the number rises by one with each event, the epoch is another one at each start. */
+/**
+ * Event ids of the form {@code epoch-number}. The number increases by one per event. The epoch changes at each start.
+ */
 final class EventIds {
 
     private static final Pattern FORM = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");

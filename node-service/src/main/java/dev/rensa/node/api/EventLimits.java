@@ -1,13 +1,13 @@
 package dev.rensa.node.api;
 
 /**
- * Bounds of the event stream, all of them settings.
+ * The configurable limits of the event stream.
  *
- * @param maxClients most streams at once
- * @param bufferEvents most events that are kept for clients that lag or come back
- * @param bufferBytes most characters of JSON that are kept
- * @param resumeMillis for how long events are kept of a type that nobody listens to any more
- * @param keepAliveMillis a stream that is silent for this long gets a comment; one that takes nothing for this long is cut
+ * @param maxClients maximum number of open streams
+ * @param bufferEvents maximum number of events kept for clients that lag or reconnect
+ * @param bufferBytes maximum number of JSON characters kept
+ * @param resumeMillis how long events of a type are kept after its last subscriber left
+ * @param keepAliveMillis after this time an idle stream gets a comment, and a client that reads nothing is disconnected
  */
 public record EventLimits(
         int maxClients, int bufferEvents, long bufferBytes, long resumeMillis, long keepAliveMillis) {}

@@ -28,10 +28,10 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells events to whoever listens. Publishing costs the writer one insertion into a queue, and only while somebody wants
- * that type of event; a thread of its own writes each event once into a buffer that all clients read, each at its own pace.
- * A client that comes back with the id of the last event it saw goes on behind it; where that cannot be, a {@code gap} event
- * tells so.
+ * Publishes events to subscribers. Publishing costs the writer one queue insertion, and only while the event type has a
+ * subscriber. A separate thread writes each event once to a buffer that all clients read at their own speed. A client
+ * that reconnects with its last event id resumes after that event. If that is not possible, it gets a {@code gap}
+ * event.
  */
 @ApplicationScoped
 public class EventStream {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a client of the event stream may choose from. */
+/** The event types that a client can subscribe to. */
 public enum EventType {
     BLOCK,
     REORGANISATION,
@@ -30,7 +30,8 @@ public enum EventType {
             types.add(Arrays.stream(values())
                     .filter(type -> type.text().equals(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> RequestChecks.malformed("`types` must be a comma-separated list of " + Arrays.stream(values()).map(EventType::text).collect(Collectors.joining(", ")))));
+                    .orElseThrow(() -> RequestChecks.malformed("`types` must be a comma-separated list of "
+                            + Arrays.stream(values()).map(EventType::text).collect(Collectors.joining(", ")))));
         }
         return types;
     }

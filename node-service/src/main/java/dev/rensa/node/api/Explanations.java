@@ -22,7 +22,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a transaction is not mined yet. */
+/** Explains why a transaction is not mined yet. */
 @ApplicationScoped
 class Explanations {
 

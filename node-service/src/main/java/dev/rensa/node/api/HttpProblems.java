@@ -6,7 +6,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
-/** Problem documents of rejections, and of what HTTP itself refuses. */
+/** Creates problem documents for rejections and HTTP errors. */
 final class HttpProblems {
 
     private HttpProblems() {}
@@ -50,18 +50,17 @@ final class HttpProblems {
     static Problem of(int status) {
         return switch (status) {
             case 404 -> of(new Rejection(RejectionReason.NOT_FOUND, "this path does not exist; see /q/openapi"));
-            case 405 ->
-                Problem.of(405, "method-not-allowed", "this path does not support that method; see /q/openapi");
-            case 406 -> Problem.of(406, "not-acceptable", "this path produces none of the media types in the Accept header");
+            case 405 -> Problem.of(405, "method-not-allowed", "this path does not support that method; see /q/openapi");
+            case 406 ->
+                Problem.of(406, "not-acceptable", "this path produces none of the media types in the Accept header");
             case 413 ->
                 of(new Rejection(
                         RejectionReason.BODY_TOO_LARGE,
-                        "the request body is too large (quarkus.http.limits.max-body-size, " + "rensa.api.max-transaction-body for a single transaction)"));
+                        "the request body is too large (quarkus.http.limits.max-body-size, "
+                                + "rensa.api.max-transaction-body for a single transaction)"));
             case 415 ->
                 Problem.of(
-                        415,
-                        "unsupported-media-type",
-                        "this path does not support the Content-Type; see /q/openapi");
+                        415, "unsupported-media-type", "this path does not support the Content-Type; see /q/openapi");
             case 503 -> of(new Rejection(RejectionReason.NOT_READY, "the node is temporarily unavailable"));
             default ->
                 status >= 500

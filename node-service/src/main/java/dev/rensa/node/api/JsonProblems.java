@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Says of a JSON body what is wrong with it, without repeating what was sent. */
+/** Describes what is wrong with a JSON body, without echoing its content. */
 final class JsonProblems {
 
     private static final Set<String> AMOUNTS = Set.of("amount", "fee");

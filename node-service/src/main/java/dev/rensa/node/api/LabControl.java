@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** The node's lab, from any thread. What gives orders throws a {@link ProblemException} when there is none. */
+/** Controls the node's lab from any thread. Commands throw a {@link ProblemException} if the lab is disabled. */
 public interface LabControl {
 
     /** Whether there is one. */

@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Cutting, delaying, losing and healing. */
+/** Sets and removes link faults: cuts, delays and message loss. */
 public class LabResource implements LabApi {
 
     /** Longest time after which a fault heals by itself. */
@@ -101,7 +101,8 @@ public class LabResource implements LabApi {
                 request.seed() == null ? ThreadLocalRandom.current().nextLong(SEEDS) : request.seed());
         if (fault.isNone()) {
             throw RequestChecks.malformed(
-                    "no fault is given: set `cut`, `delayMillis`, `jitterMillis` or `lossPercent`, or heal " + "with DELETE");
+                    "no fault is given: set `cut`, `delayMillis`, `jitterMillis` or `lossPercent`, or heal "
+                            + "with DELETE");
         }
         if (fault.cut() && (fault.delayMillis() > 0 || fault.jitterMillis() > 0 || fault.lossPercent() > 0)) {
             throw RequestChecks.malformed("a cut link cannot have delay or loss: omit them");

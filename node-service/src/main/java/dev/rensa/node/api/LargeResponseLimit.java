@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** Lets only so many answers be made and sent at once that take much memory; who comes later waits in turn. Thread-safe. */
+/** Limits how many large responses are created and sent concurrently. Further requests wait in order. Thread-safe. */
 final class LargeResponseLimit {
 
     private final int mostAtOnce;

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What waits, and what to pay so as not to wait for long. */
+/** Serves the content of the mempool and fee estimates. */
 public class MempoolResource implements MempoolApi {
 
     static final int MAX_PAGE_TRANSACTIONS = 1_000;

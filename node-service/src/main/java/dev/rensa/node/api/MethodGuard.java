@@ -7,8 +7,8 @@ import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a method that a path does not have. The framework would look for another path that fits: {@code GET
- * /transactions/batch} would ask for the transaction of the id {@code batch}.
+ * Rejects a method that a path does not support. The framework would look for another path that fits: {@code GET
+ * /transactions/batch} would ask for the transaction with the id {@code batch}.
  */
 @ApplicationScoped
 class MethodGuard {

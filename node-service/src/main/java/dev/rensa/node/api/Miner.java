@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The miner, as the API commands it. */
+/** The miner's interface for the API. */
 public interface Miner {
 
     Status status();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Starting, stopping and asking the miner. */
+/** Starts and stops the miner, and mines blocks on request. */
 public class MiningResource implements MiningApi {
 
     /** Longest rest that ends by itself: a day, as for the lab's faults. */

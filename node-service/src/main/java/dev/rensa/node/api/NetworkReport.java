@@ -7,7 +7,7 @@ import dev.rensa.protocol.api.PeersView.CandidateView;
 import dev.rensa.protocol.api.PeersView.PeerView;
 import java.util.List;
 
-/** What the node knows of others. From any thread. */
+/** The node's information about other nodes. Thread-safe. */
 public interface NetworkReport {
 
     SyncProgress progress();

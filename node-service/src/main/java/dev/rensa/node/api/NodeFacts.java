@@ -3,9 +3,9 @@ package dev.rensa.node.api;
 import dev.rensa.node.peer.NodeKey;
 
 /**
- * What does not change while a node runs.
+ * Facts that do not change while a node runs.
  *
- * @param name for people
+ * @param name display name
  * @param version of the software
  * @param startedAtMillis milliseconds since 1970-01-01 UTC
  */

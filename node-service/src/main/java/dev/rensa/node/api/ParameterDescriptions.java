@@ -29,7 +29,9 @@ final class ParameterDescriptions {
     private record Meaning(String text, Object example, Consumer<Schema> bounds) {}
 
     private static final Map<String, Meaning> MEANINGS = Map.ofEntries(
-            Map.entry("from", new Meaning("Lowest height of the page; by default the newest page is returned", 0, from(0))),
+            Map.entry(
+                    "from",
+                    new Meaning("Lowest height of the page; by default the newest page is returned", 0, from(0))),
             Map.entry("offset", new Meaning("Number of entries to skip", 0, from(0))),
             Map.entry("limit", new Meaning("Maximum number of entries in the page", 20, from(1))),
             Map.entry(
@@ -40,7 +42,10 @@ final class ParameterDescriptions {
             Map.entry("address", new Meaning("An account's address", SOME_ADDRESS, like(ADDRESS))),
             Map.entry(
                     "sender",
-                    new Meaning("An account's address: lists only its transactions, ordered by nonce", SOME_ADDRESS, like(ADDRESS))),
+                    new Meaning(
+                            "An account's address: lists only its transactions, ordered by nonce",
+                            SOME_ADDRESS,
+                            like(ADDRESS))),
             Map.entry(
                     "order",
                     new Meaning(
@@ -55,10 +60,16 @@ final class ParameterDescriptions {
                             oneOf("pending", "queued"))),
             Map.entry(
                     "after",
-                    new Meaning("The `next` value of the previous page", "4711-61317", like("^[0-9]{1,18}(-[0-9]{1,18})?$"))),
+                    new Meaning(
+                            "The `next` value of the previous page",
+                            "4711-61317",
+                            like("^[0-9]{1,18}(-[0-9]{1,18})?$"))),
             Map.entry(
                     "dryRun",
-                    new Meaning("Only check the transaction and report the result; it is not added to the mempool", true, schema -> {})),
+                    new Meaning(
+                            "Only check the transaction and report the result; it is not added to the mempool",
+                            true,
+                            schema -> {})),
             Map.entry(
                     "nodeKey",
                     new Meaning("A node's key, 64 hexadecimal digits: `nodeKey` of its status", SOME_ID, like(HASH))),

@@ -3,7 +3,7 @@ package dev.rensa.node.api;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 
-/** Ends a request with a problem document. Without a stack trace: anybody can cause it. */
+/** Ends a request with a problem document. It has no stack trace, because any client can cause it. */
 public final class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

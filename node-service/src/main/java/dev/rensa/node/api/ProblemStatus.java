@@ -2,7 +2,7 @@ package dev.rensa.node.api;
 
 import dev.rensa.protocol.verdict.RejectionReason;
 
-/** Which HTTP status each reason has. The only place that knows. */
+/** The only mapping from rejection reasons to HTTP statuses. */
 final class ProblemStatus {
 
     private ProblemStatus() {}

@@ -14,8 +14,9 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a query that is not understood exactly. Jakarta REST reads every text but {@code true} as false, the first of several
- * values and a default in the place of an empty one: {@code dryRun=1} would submit a transaction.
+ * Rejects ambiguous queries. Jakarta REST reads any text other than {@code true} as false, uses the first of several
+ * values, and replaces an empty value with the default. Without this check, {@code dryRun=1} would submit a
+ * transaction.
  */
 @ApplicationScoped
 class QueryGuard {

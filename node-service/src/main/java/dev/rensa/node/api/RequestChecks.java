@@ -9,7 +9,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what stands in paths and queries; what does not fit becomes a sentence. */
+/** Parses path and query parameters, and reports invalid ones with a readable message. */
 final class RequestChecks {
 
     private RequestChecks() {}

@@ -13,7 +13,7 @@ import jakarta.enterprise.event.Observes;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Problem documents for requests that end before they reach a resource: a body over the limit, a path of nobody. */
+/** Problem documents for requests that end before they reach a resource: a body over the limit or an unknown path. */
 @ApplicationScoped
 class RouteProblems {
 

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.openapi.models.headers.Header;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 
-/** Which statuses a call answers with when it refuses, and why. */
+/** The error statuses of each call, with their descriptions. */
 final class StatusDescriptions {
 
     private static final Map<Integer, String> MEANINGS = Map.of(
@@ -21,7 +21,9 @@ final class StatusDescriptions {
             409, "The request conflicts with the current state, for example `nonce-too-low` or `lab-off`",
             413, "`body-too-large` or `size-limit`",
             415, "`unsupported-media-type`: the header `Accept` lists the supported types",
-            422, "The request breaks a rule of the network, for example `insufficient-funds` or " + "`invalid-signature`",
+            422,
+                    "The request breaks a rule of the network, for example `insufficient-funds` or "
+                            + "`invalid-signature`",
             429, "The sender has reached a limit of this node: `sender-limit` or `nonce-too-far-ahead`",
             503, "`not-ready` or `storage-failure`: try again later, or use another node");
 

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the node is, where it stands, and whom it knows. */
+/** Serves the node's status, peers and genesis. */
 public class StatusResource implements StatusApi {
 
     /** Largest page of addresses. */

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 
-/** Reads JSON to the letter: with money, a typing error or a rounded number must never pass as something else. */
+/** Configures strict JSON parsing. A typing error or a rounded amount must never be read as a different value. */
 @Singleton
 class StrictJson implements ObjectMapperCustomizer {
 

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions from clients on their way to the mempool. */
+/** Accepts transactions from clients and passes them to the mempool. */
 public class SubmissionResource implements SubmissionApi {
 
     private final Submissions submissions;

@@ -6,7 +6,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The way of transactions from the API to the mempool. From any thread; bounded. */
+/** A bounded queue of transactions from the API to the mempool. Thread-safe. */
 public interface Submissions {
 
     /**

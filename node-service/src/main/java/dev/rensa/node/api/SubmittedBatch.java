@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch, read.
+ * A parsed batch.
  *
  * @param transactions those that could be read
  * @param indices position of each of these in the batch

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes transactions of what clients send. Everything that is wrong with it ends as a {@link ProblemException}. */
+/** Parses the transactions that clients send. Invalid input causes a {@link ProblemException}. */
 final class TransactionRequests {
 
     private static final int NETWORK_ID_DIGITS = 8;
@@ -109,8 +109,7 @@ final class TransactionRequests {
 
     private static Amount fee(long mon) {
         if (mon < 0) {
-            throw new ProblemException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the fee must not be negative, got " + mon);
+            throw new ProblemException(RejectionReason.AMOUNT_OUT_OF_RANGE, "the fee must not be negative, got " + mon);
         }
         return Amount.ofMon(mon);
     }

@@ -8,7 +8,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
 import java.time.Instant;
 
-/** What people are told of a transaction's state. */
+/** Human-readable explanations of a transaction's state. */
 final class TransactionSentences {
 
     /** Beyond this many blocks' usual time the newest block is called old. */
@@ -29,9 +29,11 @@ final class TransactionSentences {
                 ? "Nothing comes before it"
                 : (queue.orMore() ? "At least " : "") + count(queue.ahead(), "transaction") + " of "
                         + queue.bytesAhead() + " bytes come before it";
-        return "It can be mined. " + before + " by fee, so at the current load it will be in " + (queue.blocks() == 1
+        return "It can be mined. " + before + " by fee, so at the current load it will be in "
+                + (queue.blocks() == 1
                         ? "the next block."
-                        : "block " + queue.blocks() + " from now" + (queue.orMore() ? " or later." : ".")) + (queue.blocks() == 1 ? "" : " A replacement with a 10% higher fee may be mined sooner (GET /fees).");
+                        : "block " + queue.blocks() + " from now" + (queue.orMore() ? " or later." : "."))
+                + (queue.blocks() == 1 ? "" : " A replacement with a 10% higher fee may be mined sooner (GET /fees).");
     }
 
     /** A reason beside the order of fees; empty when there is none. */
@@ -50,13 +52,16 @@ final class TransactionSentences {
 
     static String waiting(long nonce, Waiting waiting) {
         if (waiting.neededMon().isEmpty()) {
-            return "It waits for a transaction with nonce " + waiting.nonce() + " of its sender, which this node has not seen: send that one, or sign this transfer " + "again with nonce " + waiting.nonce() + ".";
+            return "It waits for a transaction with nonce " + waiting.nonce()
+                    + " of its sender, which this node has not seen: send that one, or sign this transfer "
+                    + "again with nonce " + waiting.nonce() + ".";
         }
         long needed = waiting.neededMon().getAsLong();
         return (waiting.nonce() == nonce
                         ? "It needs "
                         : "The sender's transaction with nonce " + waiting.nonce() + " needs ")
-                + needed + " mon, but " + waiting.availableMon() + " mon are available after the pending transactions: " + (needed - waiting.availableMon()) + " mon are missing.";
+                + needed + " mon, but " + waiting.availableMon() + " mon are available after the pending transactions: "
+                + (needed - waiting.availableMon()) + " mon are missing.";
     }
 
     static String validUntil(long lastHeight, long blocksLeft, long expectedBlocks) {
@@ -72,7 +77,11 @@ final class TransactionSentences {
     }
 
     static String unknown(String networkId) {
-        return "This node has not seen it, or has forgotten it: dropped and rejected transactions are " + "remembered for a limited time, and not across restarts. Check the id and the network " + "(this one is " + networkId + "), ask another node, or send the transaction again: its nonce ensures that it is mined" + " only once.";
+        return "This node has not seen it, or has forgotten it: dropped and rejected transactions are "
+                + "remembered for a limited time, and not across restarts. Check the id and the network "
+                + "(this one is " + networkId
+                + "), ask another node, or send the transaction again: its nonce ensures that it is mined"
+                + " only once.";
     }
 
     private static String count(long number, String thing) {

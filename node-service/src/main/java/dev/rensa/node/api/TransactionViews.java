@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Writes transactions as the API shows them. */
+/** Converts transactions to their API form. */
 final class TransactionViews {
 
     private TransactionViews() {}

@@ -9,7 +9,10 @@ import dev.rensa.protocol.receipt.Receipt;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The consensus by votes, from any thread. On networks that mine, what is not optional throws a {@link ProblemException}. */
+/**
+ * Controls quorum consensus from any thread. On proof-of-work networks, methods without an optional result throw a
+ * {@link ProblemException}.
+ */
 public interface ValidatorControl {
 
     /** Whether validators decide about blocks. */

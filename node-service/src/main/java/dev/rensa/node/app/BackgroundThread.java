@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** One thread that works for the writer, one thing after another. Who asks bounds how much is asked for at once. */
+/** A thread that runs background tasks for the writer, one at a time. Callers must limit how many tasks they submit. */
 final class BackgroundThread implements BackgroundWork, AutoCloseable {
 
     private final String name;

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** What a miner asks of the writer: a template, and to take a block that was found. Waits for the writer. */
+/** The miner's calls to the writer thread: get a template and submit a mined block. The calls wait for the writer. */
 final class BlockMaker {
 
     /** Longer than any task of the writer; a miner that waits for longer gives up. */

@@ -1,6 +1,6 @@
 package dev.rensa.node.app;
 
-/** The node cannot start, for a reason that its operator can mend; the message is the sentence that they read. */
+/** The node cannot start, for a reason that the operator can fix. The message is shown to the operator. */
 final class CannotStartException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

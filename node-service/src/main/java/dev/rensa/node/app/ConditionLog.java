@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line when a trouble begins, again now and then while it lasts, and one when it is over: whoever reads the end of a long log
- * must find it, and it must not fill the log. Not thread-safe.
+ * Logs a problem when it begins, periodically while it lasts, and when it ends. The problem is thus visible at the end
+ * of a long log without flooding it. Not thread-safe.
  */
 final class ConditionLog {
 

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Says in the log what a node suffers from its surroundings: a wrong clock, a slow or full disk, no other node to talk to. It
- * looks from a thread of its own, since a disk that does not answer holds up the writer.
+ * Logs problems of the node's environment: a wrong clock, a slow or full disk, or no peers. It runs on its own thread,
+ * because an unresponsive disk blocks the writer.
  */
 final class EnvironmentCheck implements AutoCloseable {
 
@@ -82,7 +82,8 @@ final class EnvironmentCheck implements AutoCloseable {
                 : Optional.of(
                         new Trouble(
                                 "slow",
-                                "The node has been busy with one write for " + busyMillis / 1_000 + " s. The usual cause is a disk that does not respond. The liveness check fails after 10 s."));
+                                "The node has been busy with one write for " + busyMillis / 1_000
+                                        + " s. The usual cause is a disk that does not respond. The liveness check fails after 10 s."));
     }
 
     private static Optional<Trouble> room(Path directory) {
@@ -98,7 +99,8 @@ final class EnvironmentCheck implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(new Trouble(
                         "full",
-                        "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20) + " MiB left. The node stops when the disk is full."));
+                        "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20)
+                                + " MiB left. The node stops when the disk is full."));
     }
 
     /** Only a node that knows of others misses them: one alone is a network too. */
@@ -111,6 +113,8 @@ final class EnvironmentCheck implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(new Trouble(
                         "lonely",
-                        "This node has no peers. It knows " + refusals.size() + " addresses; GET /peers says why each is not connected, for example: " + refusals.getFirst()));
+                        "This node has no peers. It knows " + refusals.size()
+                                + " addresses; GET /peers says why each is not connected, for example: "
+                                + refusals.getFirst()));
     }
 }

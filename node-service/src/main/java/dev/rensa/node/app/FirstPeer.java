@@ -11,9 +11,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Whether a node that has started still waits for its first peer. Nodes that start together would otherwise be ready before they
- * are connected, and each would mine a chain of its own. A node that knows of no other does not wait, because it must be able to
- * start a network alone. Nobody waits for longer than {@link #PATIENCE_MILLIS}, whatever name servers and other nodes do.
+ * Whether a node that has started still waits for its first peer. Nodes that start together would otherwise be ready
+ * before they are connected, and each would mine a chain of its own. A node that knows of no other does not wait,
+ * because it must be able to start a network alone. The wait never takes longer than {@link #PATIENCE_MILLIS}, whatever
+ * name servers and other nodes do.
  *
  * <p>Safe for use by several threads.
  */

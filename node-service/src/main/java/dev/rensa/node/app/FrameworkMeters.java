@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** What the node does not take over of the framework's own meters. */
+/** Filters out the framework's meters that the node does not publish. */
 @Singleton
 class FrameworkMeters {
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** Which network this node belongs to. */
+/** Selects the genesis of this node's network. */
 final class GenesisChoice {
 
     private GenesisChoice() {}
@@ -23,12 +23,13 @@ final class GenesisChoice {
     static Genesis of(NodeConfig config) {
         Genesis genesis = config.genesisFile().map(GenesisChoice::read).orElseGet(DevelopmentGenesis::get);
         if (config.production() && DevelopmentGenesis.isOpenToAll(genesis)) {
-            throw new CannotStartException(
-                    "The development network's faucet key is public, so a node in production " + "(rensa.production=true) refuses it: set your own genesis in rensa.genesis-file.");
+            throw new CannotStartException("The development network's faucet key is public, so a node in production "
+                    + "(rensa.production=true) refuses it: set your own genesis in rensa.genesis-file.");
         }
         if (config.production() && config.lab().enabled()) {
             throw new CannotStartException(
-                    "The lab (rensa.lab.enabled) breaks links on purpose, so a node in production " + "(rensa.production=true) refuses it: disable one of the two settings.");
+                    "The lab (rensa.lab.enabled) breaks links on purpose, so a node in production "
+                            + "(rensa.production=true) refuses it: disable one of the two settings.");
         }
         return genesis;
     }

@@ -1,6 +1,6 @@
 package dev.rensa.node.app;
 
-/** Counts hashes and how many there were a second lately. The miner counts; any thread may read. */
+/** Counts hashes and measures the recent hash rate. The miner counts; any thread may read. */
 final class HashRate {
 
     private static final long WINDOW_NANOS = 2_000_000_000L;

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
-/** The node's lab, if it has one, on the writer thread. */
+/** Runs lab commands on the writer thread, if the lab is enabled. */
 final class LabSwitch implements LabControl {
 
     private static final Rejection OFF = new Rejection(

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What the node's program does instead of running a node when it is given a command: it works on the data directory of a
- * node that is stopped, with the node's own settings, and opens no port.
+ * Runs a maintenance command instead of a node. Commands work on the data directory of a stopped node, use the node's
+ * settings, and open no port.
  */
 final class MaintenanceCommands {
     static final int DONE = 0;
@@ -148,7 +148,9 @@ final class MaintenanceCommands {
 
     private static void refuseQuorum(Genesis genesis) {
         if (genesis.quorum().isPresent()) {
-            throw new CannotStartException("The chain of a quorum network cannot be exported to a file: let a new node synchronise" + " instead, or copy the accounts to a new network (genesis --accounts-of).");
+            throw new CannotStartException(
+                    "The chain of a quorum network cannot be exported to a file: let a new node synchronise"
+                            + " instead, or copy the accounts to a new network (genesis --accounts-of).");
         }
     }
 
@@ -177,7 +179,8 @@ final class MaintenanceCommands {
         Path directory = RunningNode.chainDirectory(config);
         if (!RocksStorage.exists(directory)) {
             throw new CannotStartException(
-                    "There is no node data in " + config.dataDir().toAbsolutePath() + " (rensa.data-dir): give the directory of a node that has run before.");
+                    "There is no node data in " + config.dataDir().toAbsolutePath()
+                            + " (rensa.data-dir): give the directory of a node that has run before.");
         }
         return directory;
     }

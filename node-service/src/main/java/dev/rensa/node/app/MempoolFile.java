@@ -20,8 +20,7 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * The mempool between two runs of a node. It is a convenience, so a file that cannot be read or written costs a line in the
- * log and nothing else.
+ * Stores the mempool across restarts. The file is optional, so a read or write failure is only logged.
  *
  * <pre>
  * 8 "RNSMPOOL" | u16 version | u32 network id | transactions, one behind another

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** What waits, and how near that is to the limits. */
+/** Metrics for the size and limits of the mempool. */
 final class MempoolMeters {
 
     private final MeterRegistry registry;

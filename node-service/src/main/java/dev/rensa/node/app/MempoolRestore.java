@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Offers a saved mempool to the node again, and knows what of it has not been judged yet: a node that is stopped before that
- * is over saves it once more. Safe for use by several threads.
+ * Submits a saved mempool to the node again. It tracks the transactions that are not validated yet, so that they are
+ * saved again if the node stops early. Thread-safe.
  */
 final class MempoolRestore {
 

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Saves the mempool every so often, so that a kill loses little. The writer only takes the list of what waits; writing it is
- * done elsewhere, and the next pause begins when that is over. A mempool that did not change is not written again.
+ * Saves the mempool periodically, so that a crash loses little. The writer only copies the list of transactions, and
+ * another thread writes the file. The next interval starts after the write. An unchanged mempool is not written again.
  */
 final class MempoolSaver {
     /** Of a full mempool of the default size some 6 MB a second are written so, while it changes. */

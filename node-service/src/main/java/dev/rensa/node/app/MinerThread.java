@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for blocks in slices, within the cap, as long as the mode and the state of the node allow it. */
+/** Mines in short slices within the hash rate limit, while the mining mode and the node's state allow it. */
 final class MinerThread implements Miner, AutoCloseable {
 
     /** Time between two looks at the head while hashing; also what a new head costs at most. */

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Joins what the transport, the synchroniser and discovery know of other nodes. */
+/** Combines what the transport, the synchroniser and discovery know about other nodes. */
 final class NetworkWatch implements NetworkReport {
 
     private final RunningNode node;

@@ -12,7 +12,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Answers for a network that mines. */
+/** The validator control of a proof-of-work network, which has no validators. */
 final class NoValidators implements ValidatorControl {
 
     @Override

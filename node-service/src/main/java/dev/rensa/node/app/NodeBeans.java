@@ -21,7 +21,7 @@ import java.time.InstantSource;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** The node as the container sees it: it starts and stops with the service, and its parts are beans. */
+/** Starts and stops the node with the service, and exposes its parts as CDI beans. */
 @Singleton
 class NodeBeans {
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything about a node that its operator decides. */
+/** The settings of a node. */
 @ConfigMapping(prefix = "rensa")
 public interface NodeConfig {
 

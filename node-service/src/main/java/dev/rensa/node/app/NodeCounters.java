@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** What is counted as it happens. */
+/** The node's event counters. */
 @Singleton
 class NodeCounters {
 

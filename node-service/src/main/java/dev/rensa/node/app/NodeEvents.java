@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what happens in the node: to clients of the event stream, to the counters, and in the log what is rare. */
+/** Reports node events to the event stream and the counters, and logs the rare ones. */
 final class NodeEvents implements NodeListener {
 
     private static final Logger LOG = Logger.getLogger(NodeEvents.class);
@@ -154,7 +154,9 @@ final class NodeEvents implements NodeListener {
     }
 
     private void tellReorganisation(ChainChange change) {
-        told.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks abandoned, " + change.connected().size() + " connected above height " + change.fork().height());
+        told.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks abandoned, "
+                + change.connected().size() + " connected above height "
+                + change.fork().height());
         long now = clock.millis();
         stream.publish(
                 EventType.REORGANISATION,

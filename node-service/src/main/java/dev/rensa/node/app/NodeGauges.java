@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** What is read off the node whenever somebody looks. */
+/** Gauges that are read from the node at each scrape. */
 @Singleton
 class NodeGauges {
 
@@ -94,12 +94,12 @@ class NodeGauges {
     private void watchClock(RunningNode node) {
         Gauge.builder("rensa.clock.offset", node, NodeGauges::clockOffsetSeconds)
                 .baseUnit("seconds")
-                .description(
-                        "This node's clock minus the median of its peers' clocks; NaN while unknown")
+                .description("This node's clock minus the median of its peers' clocks; NaN while unknown")
                 .register(registry);
         Gauge.builder("rensa.clock.blocked", node, it -> it.core.clock().blockedMillis() / 1_000.0)
                 .baseUnit("seconds")
-                .description("Time until the next block is possible, when the newest blocks are dated ahead of this " + "node's clock")
+                .description("Time until the next block is possible, when the newest blocks are dated ahead of this "
+                        + "node's clock")
                 .register(registry);
     }
 
@@ -144,8 +144,7 @@ class NodeGauges {
                         node,
                         it -> it.core.progress().remainingMillis().orElse(-1_000) / 1_000.0)
                 .baseUnit("seconds")
-                .description(
-                        "Time until the node is caught up, at the speed of the last 20 s; -1 if unknown")
+                .description("Time until the node is caught up, at the speed of the last 20 s; -1 if unknown")
                 .register(registry);
         Gauge.builder("rensa.sync.checking", node, it -> it.core.checkingBytes())
                 .baseUnit("bytes")

@@ -41,7 +41,8 @@ public final class NodeMain {
             }
             if (cause instanceof QuarkusBindException taken) {
                 log.errorf(
-                        "HTTP port %d is in use by another process: choose another one (quarkus.http.port, " + "quarkus.management.port).",
+                        "HTTP port %d is in use by another process: choose another one (quarkus.http.port, "
+                                + "quarkus.management.port).",
                         taken.getPort());
                 return;
             }

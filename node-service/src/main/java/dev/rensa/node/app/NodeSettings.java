@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Hands each room its part of the configuration. */
+/** Converts the configuration to the settings of each package. */
 final class NodeSettings {
 
     private NodeSettings() {}

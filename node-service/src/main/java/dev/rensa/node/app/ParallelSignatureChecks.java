@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Checks signatures on all cores, those of blocks before those of single transactions, and none twice in a short time.
- * When too much waits, the caller checks a part itself: so the writer, and with it everybody who gives it work, slows
- * down to what the cores can do.
+ * Checks signatures on all cores. Blocks have priority over single transactions, and recently checked signatures are
+ * skipped. When the queue is full, the caller checks a part itself. This slows the writer and its producers down to the
+ * speed of the cores.
  */
 final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
 

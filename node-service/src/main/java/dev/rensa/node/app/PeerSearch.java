@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Discovery with the sources that the configuration switches on, again and again on a thread of its own. */
+/** Runs discovery periodically on its own thread, with the configured sources. */
 final class PeerSearch implements AutoCloseable {
 
     /** A node whose beacon was missed so often is gone. */

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** What is counted of the consensus by votes; 0 on networks that mine. */
+/** Counters for quorum consensus. They stay 0 on proof-of-work networks. */
 final class QuorumCounters {
 
     private static final double MILLIS_A_SECOND = 1_000;

@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What is counted of relaying. Each enum bounds how many series there are. */
+/** Counters for relaying. The labels are enums, which limits the number of series. */
 final class RelayCounters implements RelayListener {
 
     private static final double MILLIS_A_SECOND = 1_000;

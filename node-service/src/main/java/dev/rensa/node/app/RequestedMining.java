@@ -19,7 +19,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Mining because somebody asked for it and waits: uncapped, one request after another, on a thread of its own. */
+/** Mines blocks for a waiting caller, without the hash rate limit. Requests run one at a time on a separate thread. */
 final class RequestedMining implements AutoCloseable {
 
     /** Requests that may wait. */

@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
-/** All parts of a node, opened in order and closed in the opposite one. */
+/** All parts of a node, opened in order and closed in reverse order. */
 final class RunningNode {
 
     /** Of the ten seconds that a stop may take, HTTP has two (quarkus.shutdown.timeout), and closing the store one. */
@@ -219,7 +219,9 @@ final class RunningNode {
                 chain.networkHash().toHex().substring(0, 12),
                 chain.head().height());
         if (lab.isPresent()) {
-            LOG.warn("The lab is on (rensa.lab.enabled): anyone with the admin key can cut this node's " + "links, add delay or loss to them, and make its validator lie. Use it on test networks " + "only.");
+            LOG.warn("The lab is on (rensa.lab.enabled): anyone with the admin key can cut this node's "
+                    + "links, add delay or loss to them, and make its validator lie. Use it on test networks "
+                    + "only.");
         }
         writer.execute(core::start);
         quorum.ifPresent(it -> writer.execute(it::start));
@@ -296,7 +298,8 @@ final class RunningNode {
 
     private static void endProcess(Throwable cause) {
         LOG.fatal(
-                "The node is stopping because it cannot write. Confirmed data is on disk. Check the " + "disk, then restart the node. Cause: " + cause.getMessage(),
+                "The node is stopping because it cannot write. Confirmed data is on disk. Check the "
+                        + "disk, then restart the node. Cause: " + cause.getMessage(),
                 cause);
         Quarkus.asyncExit(1);
     }

@@ -36,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the consensus of a quorum network to the API, and takes the operator's orders to the writer thread. */
+/** Exposes quorum consensus to the API, and runs the operator's commands on the writer thread. */
 final class RunningValidatorControl implements ValidatorControl {
 
     /** Over how many blocks participation is counted. */

@@ -1,6 +1,6 @@
 package dev.rensa.node.app;
 
-/** How long a node without any peer waits before it searches again: ever longer, up to the usual interval. For one thread. */
+/** The backoff between discovery runs of a node without peers. It grows up to the normal interval. Not thread-safe. */
 final class SearchPauses {
 
     static final long SHORTEST_MILLIS = 1_000;

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The names of all settings, as {@link NodeConfig} has them, and what is wrong with names that are none of these: a setting
- * with a mistyped name would otherwise be passed over, and its default hold without a word.
+ * Knows the names of all settings in {@link NodeConfig} and reports unknown ones. A mistyped setting would otherwise be
+ * ignored silently.
  */
 final class SettingNames {
 
@@ -63,7 +63,8 @@ final class SettingNames {
             String nearest = nearest(name, variables);
             int letters = name.length() - VARIABLE_PREFIX.length();
             if (distance(name, nearest) <= letters / LETTERS_A_TYPO) {
-                return Optional.of("The environment variable " + name + " matches no setting. Did you mean " + nearest + "?");
+                return Optional.of(
+                        "The environment variable " + name + " matches no setting. Did you mean " + nearest + "?");
             }
         }
         return Optional.empty();

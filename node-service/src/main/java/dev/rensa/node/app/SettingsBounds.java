@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Holds the numbers of the configuration against their bounds, all of them before anything is opened. */
+/** Checks the ranges of all numeric settings before anything is opened. */
 final class SettingsBounds {
     private static final long A_SECOND = Duration.ofSeconds(1).toMillis();
     private static final long A_YEAR = Duration.ofDays(365).toMillis();
@@ -20,7 +20,8 @@ final class SettingsBounds {
         }
 
         String sentence() {
-            return String.format(Locale.ROOT, "%s is %,d%s and must be in the range %,d to %,d", key, value, unit, least, most);
+            return String.format(
+                    Locale.ROOT, "%s is %,d%s and must be in the range %,d to %,d", key, value, unit, least, most);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-/** Refuses settings that no node knows, wherever they come from. */
+/** Rejects unknown settings from any configuration source. */
 final class SettingsCheck {
 
     private SettingsCheck() {}

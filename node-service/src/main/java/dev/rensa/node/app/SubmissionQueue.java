@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Gathers transactions that arrive one by one, so that the writer is asked once for many of them: while it is at work, the
- * next ones collect.
+ * Batches transactions that arrive one by one, so that one writer task handles many. The next batch collects while the
+ * writer is busy.
  */
 final class SubmissionQueue implements Submissions {
 
@@ -171,8 +171,7 @@ final class SubmissionQueue implements Submissions {
 
     private ProblemException cannotTake() {
         return writer.isRunning()
-                ? new ProblemException(
-                        RejectionReason.NOT_READY, "this node is overloaded: try again later")
+                ? new ProblemException(RejectionReason.NOT_READY, "this node is overloaded: try again later")
                 : new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: use another node");
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** One line now and then while the node catches up, and one when it has. Writer thread only. */
+/** Logs progress periodically while the node catches up, and once when it is done. Writer thread only. */
 final class SyncLog {
 
     private static final long PAUSE_MILLIS = 10_000;
@@ -54,7 +54,8 @@ final class SyncLog {
     private void tellWithheld(SyncProgress now) {
         if (now.withheld() && !withheld) {
             LOG.warnf(
-                    "Headers up to height %d have more work, but no peer delivers their blocks: the node " + "continues at height %d",
+                    "Headers up to height %d have more work, but no peer delivers their blocks: the node "
+                            + "continues at height %d",
                     now.headerHeight(), now.height());
         }
         withheld = now.withheld();

@@ -9,9 +9,12 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Ready once the store is open and the chain is caught up with the best peer seen, or nobody gives the blocks of the best
- * headers; without peers it is, after a bounded wait for those that it knows. A node whose clock most of its peers contradict is not. A chain that is dated ahead of the
- * clocks leaves it ready: all nodes have the same chain, and reading works.
+ * The readiness check. A node is ready when its store is open and it has caught up with the best peer, or when no peer
+ * delivers the blocks of the best headers. A node without peers is ready after a limited wait for the nodes that it
+ * knows.
+ *
+ * <p>A node is not ready if most peers disagree with its clock. A chain that is dated ahead of the clocks does not
+ * affect readiness, because all nodes have the same chain and reads still work.
  */
 @Readiness
 @Singleton

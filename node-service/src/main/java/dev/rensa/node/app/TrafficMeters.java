@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToDoubleFunction;
 
-/** What goes over the links to other nodes. The types of messages bound how many series there are. */
+/** Metrics for peer traffic. The message types limit the number of series. */
 final class TrafficMeters {
 
     private TrafficMeters() {}

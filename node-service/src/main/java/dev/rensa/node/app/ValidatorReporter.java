@@ -39,7 +39,8 @@ final class ValidatorReporter implements ValidatorEvents {
     @Override
     public void evidence(Vote one, Vote other) {
         LOG.errorf(
-                "Validator %s contradicted itself in slot %d: it voted to %s %s and to %s %s. Its " + "machine may be compromised, or its key is used twice. Remove it from the validators.",
+                "Validator %s contradicted itself in slot %d: it voted to %s %s and to %s %s. Its "
+                        + "machine may be compromised, or its key is used twice. Remove it from the validators.",
                 one.validator(),
                 one.statement().slot(),
                 one.statement().kind(),
@@ -60,9 +61,7 @@ final class ValidatorReporter implements ValidatorEvents {
 
     @Override
     public void historyMissing(PublicKey self, long fromSlot) {
-        LOG.warnf(
-                "This validator may have lost records of its votes. It resumes voting at slot %d.",
-                fromSlot);
+        LOG.warnf("This validator may have lost records of its votes. It resumes voting at slot %d.", fromSlot);
         publish(self, fromSlot, "waiting");
     }
 

@@ -4,9 +4,9 @@ import dev.rensa.protocol.crypto.TransactionId;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Ids of transactions whose signatures were found to hold of late. An id covers the signature, so the check need not be
- * repeated when the same transaction comes by another way: in a block while it waits to be checked for the mempool, or the
- * other way round. Every id has one slot, in which the newest stays. From any thread, without locks.
+ * Caches the ids of transactions whose signatures were recently verified. An id covers the signature, so the check can
+ * be skipped when a transaction arrives both in a block and for the mempool. Each id maps to one slot, which keeps the
+ * newest entry. Thread-safe and lock-free.
  */
 final class VerifiedIds {
 

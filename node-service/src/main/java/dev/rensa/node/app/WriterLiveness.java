@@ -5,7 +5,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/** Alive while the writer makes progress, whatever peers do. */
+/** The liveness check. It passes while the writer makes progress, regardless of peers. */
 @Liveness
 @Singleton
 class WriterLiveness implements HealthCheck {

@@ -23,9 +23,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread that changes the ledger, the mempool and what is known of peers. Tasks run one after another in the
- * order in which they came; whoever brings one to a full queue waits, which is how a busy node slows down those who make
- * it busy.
+ * The only thread that changes the ledger, the mempool and the state of peers. Tasks run in order of arrival.
+ * Submitting to a full queue blocks, which applies backpressure to the producers.
  */
 final class WriterThread implements Executor, Timers {
 

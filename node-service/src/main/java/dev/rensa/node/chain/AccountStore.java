@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts at the head, with those that blocks touched lately kept in memory. */
+/** The accounts at the head, with a cache of the recently changed ones. */
 final class AccountStore {
     /** 65,536 accounts, about 12 MB: senders and miners come again soon. */
     private static final int CACHE_BITS = 16;

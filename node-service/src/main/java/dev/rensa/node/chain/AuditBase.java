@@ -13,9 +13,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the audit of a node begins that began from a snapshot: at the lowest checkpoint whose accounts can still be had by
- * undoing what came behind it. They must lead to the state root that a header commits to; then a scratch chain takes them
- * over, as a node does that joins.
+ * The starting point for auditing a node that joined from a snapshot: the lowest checkpoint whose accounts can be
+ * restored by undoing later blocks. These accounts must match the state root in a header. A scratch chain then imports
+ * them like a joining node.
  */
 final class AuditBase {
     /** Headers that are taken at once. */
@@ -52,8 +52,7 @@ final class AuditBase {
         }
         HeaderRecord record = HeaderTree.read(storage, BlockHash.of(hash));
         if (record == null) {
-            throw new StorageException(
-                    "the header of block " + BlockHash.of(hash) + ", the snapshot base, is missing");
+            throw new StorageException("the header of block " + BlockHash.of(hash) + ", the snapshot base, is missing");
         }
         return record;
     }

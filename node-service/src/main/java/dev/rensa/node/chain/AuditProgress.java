@@ -1,6 +1,6 @@
 package dev.rensa.node.chain;
 
-/** Hears how far an audit has come. */
+/** Receives the progress of an audit. */
 @FunctionalInterface
 public interface AuditProgress {
 

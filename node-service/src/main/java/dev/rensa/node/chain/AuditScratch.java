@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an audit builds the state that the blocks lead to, beside the one that is audited. The bodies, by far the largest
- * part, are read from the audited storage and not stored a second time.
+ * Temporary storage in which an audit replays the blocks. The bodies, by far the largest part, are read from the
+ * audited storage and not stored a second time.
  */
 final class AuditScratch implements ChainStorage {
     private final ChainStorage scratch;

@@ -3,7 +3,10 @@ package dev.rensa.node.chain;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Something dear that needs neither the writer thread nor what it owns. In a simulation the answer comes by a timer. */
+/**
+ * Runs expensive work off the writer thread. The work must not use state that the writer owns. In a simulation a timer
+ * delivers the result.
+ */
 @FunctionalInterface
 public interface BackgroundWork {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The branch of headers with the most work, indexed by height from block 0 to its tip, whether bodies are here or not. It
- * says what to ask peers for, in steps that do not depend on how far the bodies lag behind.
+ * The branch of headers with the most work, indexed by height from block 0 to its tip, with or without bodies. It
+ * determines which bodies to request. The cost does not depend on how many bodies are missing.
  *
  * <p>The writer thread moves it; any thread reads.
  */

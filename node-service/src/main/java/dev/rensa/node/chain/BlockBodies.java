@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks whose bodies are stored, the latest used ones decoded. From any thread. */
+/** The stored block bodies, with a cache of recently decoded blocks. Thread-safe. */
 final class BlockBodies {
     /** Bytes of decoded blocks that are kept: what was just accepted is connected, relayed and served right after. */
     private static final long MAX_CACHED_BYTES = 16L << 20;

@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 
 /**
- * What the header tree knows of a block.
+ * A block's entry in the header tree.
  *
  * @param work cumulative work up to and with this block
  */

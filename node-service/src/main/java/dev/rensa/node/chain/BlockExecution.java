@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Applies the transactions of one block to the accounts that it touches, in memory. Each account is looked up once a
- * transaction and read from the storage once a block. For one thread and one block.
+ * Applies the transactions of one block to the accounts that it touches, in memory. Each account is looked up once per
+ * transaction and read from the storage once per block. For one thread and one block.
  */
 final class BlockExecution {
     private final Block block;

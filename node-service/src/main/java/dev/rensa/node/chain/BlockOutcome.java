@@ -3,7 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 
-/** What became of a block that was offered. */
+/** The result of submitting a block. */
 public sealed interface BlockOutcome {
 
     /** The canonical chain moved, by one or more steps in order. */

@@ -1,6 +1,6 @@
 package dev.rensa.node.chain;
 
-/** How far a block has been judged. On disk a state is its {@link #number()}: append, never reuse. */
+/** The validation state of a block. It is stored as its {@link #number()}, so numbers must never be reused. */
 public enum BlockState {
     /** The header is valid; the body is not here. */
     HEADER_ONLY(0),

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes bodies of blocks whose headers are known, and follows the best branch with them. Owned by the writer thread. */
+/**
+ * Accepts bodies of blocks whose headers are known, and follows the best branch with them. Owned by the writer thread.
+ */
 final class BodyIntake {
     private final HeaderTree headers;
     private final BlockBodies bodies;

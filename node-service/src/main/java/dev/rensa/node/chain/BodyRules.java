@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** What a body must fulfil on its own, before any account is asked. */
+/** The rules for a block body that do not depend on accounts. */
 final class BodyRules {
     private final Genesis genesis;
     private final int networkId;
@@ -34,7 +34,8 @@ final class BodyRules {
         }
         return rejected(
                 RejectionReason.WRONG_TRANSACTIONS_ROOT,
-                "the " + block.transactions().size() + " transactions of block " + block.hash() + " do not match the root in its header");
+                "the " + block.transactions().size() + " transactions of block " + block.hash()
+                        + " do not match the root in its header");
     }
 
     /** Reads a body and judges it by all that it says itself. From any thread. */

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bucket roots as they are stored: 256 pages as of the last computed state, and for each batch that changed accounts since a
- * row that lists the buckets which it touched first. A root is right unless a row names its bucket.
+ * The stored bucket roots. There are 256 pages for the last computed state. Each later batch that changed accounts adds
+ * a row with the buckets that it touched first. A root is up to date unless a row lists its bucket.
  */
 final class BucketTable {
     private static final int PAGE_KEY_BYTES = 1;

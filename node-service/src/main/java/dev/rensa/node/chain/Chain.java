@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ledger of one node over a storage: judges headers and blocks, follows the best branch, answers readers.
+ * The ledger of one node. It validates headers and blocks, follows the best branch, and serves reads.
  *
- * <p>The methods that change something, and {@link #template}, belong to one writer thread; those of {@link ChainView} to
- * any. A {@link StorageException} from a writing method is our own failure: from then on every writing method refuses, and
- * the process should end and open the storage anew.
+ * <p>Only the writer thread may call modifying methods and {@link #template}. Any thread may call the methods of
+ * {@link ChainView}. A {@link StorageException} from a modifying method is a local failure. All later writes fail, and
+ * the process should exit and reopen the storage.
  */
 public final class Chain implements ChainView {
 

@@ -15,15 +15,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether a storage holds what a chain may leave behind: the header tree is walked, every canonical block is applied
- * anew on a scratch storage from block 0 on, and what that leads to is held against what is stored. Where a node began from
- * a snapshot, blocks are applied from the lowest checkpoint on whose accounts can be had and held against a state root; of
- * those between the node's base and that checkpoint the bodies are looked at alone. It writes nothing to the audited storage.
+ * Checks the consistency of a storage without writing to it. The audit walks the header tree, replays every canonical
+ * block from block 0 on a scratch storage, and compares the result with the stored data.
+ *
+ * <p>If the node joined from a snapshot, the replay starts at the lowest checkpoint whose accounts can be restored and
+ * checked against a state root. Between the node's base and that checkpoint, only the bodies are checked.
  *
  * <p>Call {@link #checkHeaders} and {@link #begin}, then {@link #replay} with every {@link #block} above
- * {@link #baseHeight} to {@link #headHeight} in
- * order, then {@link #compare}. Each of them throws a {@link StorageException} whose message is the first inconsistency.
- * For one thread, but for {@link #block}.
+ * {@link #baseHeight} to {@link #headHeight} in order, then {@link #compare}. Each of them throws a
+ * {@link StorageException} whose message is the first inconsistency. For one thread, but for {@link #block}.
  */
 public final class ChainAudit {
     /** Keys that are looked up at once while two tables are compared. */
@@ -135,7 +135,8 @@ public final class ChainAudit {
         }
         HeaderRecord record = header(BlockHash.of(hash), name + " at height " + height);
         if (record.height() != height || (parent != null && !record.parent().equals(parent))) {
-            throw new StorageException("the " + name + " has block " + record.hash() + " at height " + height + ", which does not build on the previous block");
+            throw new StorageException("the " + name + " has block " + record.hash() + " at height " + height
+                    + ", which does not build on the previous block");
         }
         return record;
     }
@@ -144,7 +145,8 @@ public final class ChainAudit {
     public Block block(long height) {
         HeaderRecord record = linked(Column.CANONICAL, "canonical chain", height, null);
         if (record.state() != BlockState.CONNECTED || !record.complete()) {
-            throw new StorageException("block " + height + " (" + record.hash() + ") is canonical but is not marked as connected and complete");
+            throw new StorageException("block " + height + " (" + record.hash()
+                    + ") is canonical but is not marked as connected and complete");
         }
         byte[] body = audited.get(Column.BODIES, record.hash().toBytes());
         if (body == null) {
@@ -180,7 +182,8 @@ public final class ChainAudit {
     /** What can be said of a block without the accounts before it. */
     private void look(Block block) {
         if (!(replayed.prepare(block) instanceof PreparedBlock.Sound)) {
-            throw new StorageException("the body of block " + block.height() + " (" + block.hash() + ") belongs to another block or breaks a rule");
+            throw new StorageException("the body of block " + block.height() + " (" + block.hash()
+                    + ") belongs to another block or breaks a rule");
         }
         StorageBatch batch = new StorageBatch();
         Ledger.stagePositions(block, batch);
@@ -205,7 +208,8 @@ public final class ChainAudit {
     /** Holds the tables against those that the blocks led to. Returns how many accounts there are. */
     public long compare() {
         if (!replayed.head().hash().equals(head.hash())) {
-            throw new StorageException("the canonical chain ends in " + replayed.head().hash() + ", but the stored head is " + head.hash());
+            throw new StorageException("the canonical chain ends in "
+                    + replayed.head().hash() + ", but the stored head is " + head.hash());
         }
         requireCanonical();
         requireSame(Column.POSITIONS, "the index of transactions");
@@ -231,7 +235,8 @@ public final class ChainAudit {
         settled.andNot(stored.touched());
         StoredAccounts.roots(audited, settled).forEach((bucket, root) -> {
             if (!stored.roots().bucket(bucket).equals(root)) {
-                throw new StorageException("the table of bucket roots does not match the accounts: the root of bucket " + bucket + " is different");
+                throw new StorageException("the table of bucket roots does not match the accounts: the root of bucket "
+                        + bucket + " is different");
             }
         });
     }
@@ -244,7 +249,8 @@ public final class ChainAudit {
             byte[] stored = audited.get(Column.STATE_ROOTS, block);
             boolean stillToCome = stored == null && Arrays.equals(block, last);
             if (!stillToCome && !Arrays.equals(stored, root)) {
-                throw new StorageException("the table of state roots does not match the blocks: the root after block " + BlockHash.of(block) + " is missing or different");
+                throw new StorageException("the table of state roots does not match the blocks: the root after block "
+                        + BlockHash.of(block) + " is missing or different");
             }
         });
     }
@@ -298,7 +304,8 @@ public final class ChainAudit {
             List<byte @Nullable []> there = other.getAll(column, keys);
             for (int i = 0; i < keys.size(); i++) {
                 if (!Arrays.equals(values.get(i), there.get(i))) {
-                    throw new StorageException(table + " does not match the blocks: the entry " + HexFormat.of().formatHex(keys.get(i)) + " " + otherwise);
+                    throw new StorageException(table + " does not match the blocks: the entry "
+                            + HexFormat.of().formatHex(keys.get(i)) + " " + otherwise);
                 }
             }
             keys.clear();

@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 
 /**
- * The end of a chain of headers.
+ * The tip of a chain of headers.
  *
  * @param work cumulative work up to and with this block
  */

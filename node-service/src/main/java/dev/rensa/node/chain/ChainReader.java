@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers that walk over more than one block. From any thread. */
+/** Queries that read more than one block. Thread-safe. */
 final class ChainReader {
     /** Branches that part further below the head than this are history. */
     private static final int TIP_WINDOW = 1_000;

@@ -3,8 +3,8 @@ package dev.rensa.node.chain;
 import java.util.function.Function;
 
 /**
- * Where a chain keeps what it knows: sorted tables of bytes with atomic batches. One thread writes; any thread reads.
- * Every method throws {@link StorageException} when the storage fails.
+ * The storage of a chain: sorted tables of bytes with atomic batches. One thread writes; any thread reads. Every method
+ * throws {@link StorageException} when the storage fails.
  */
 public interface ChainStorage extends StorageReader, AutoCloseable {
 

@@ -9,7 +9,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import java.util.List;
 import java.util.Optional;
 
-/** Reading the ledger, from any thread. Each answer is consistent in itself; two answers may lie on either side of a block. */
+/** Read access to the ledger from any thread. Each result is consistent, but the head may move between two calls. */
 public interface ChainView {
 
     Genesis genesis();

@@ -4,7 +4,7 @@ import dev.rensa.protocol.block.Block;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the way of the head into steps of bounded size, and says when a way is long enough for one call. */
+/** Splits a move of the head into steps of limited size, and decides when one call has done enough work. */
 final class ChangeRecorder {
     /** Blocks and bytes of one step. */
     static final int MAX_STEP_BLOCKS = 64;

@@ -3,8 +3,8 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.block.Block;
 
 /**
- * A block whose body matches its header and keeps every rule that needs no account. Only {@link Chain#prepare} makes one;
- * what is left to check are its signatures, and what the ledger says.
+ * A block whose body matches its header and satisfies every rule that needs no account. Only {@link Chain#prepare}
+ * creates one. Its signatures and its effect on the accounts still need to be checked.
  */
 public final class CheckedBlock {
     private final Block block;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * All accounts as they stood behind a block at a multiple of the checkpoint interval. It is readable from any thread until
- * the node keeps newer ones instead.
+ * All accounts after a block whose height is a multiple of the checkpoint interval. Any thread may read the state until
+ * newer states replace it.
  */
 public final class CheckpointState {
     /** Large buckets whose parts are remembered: 64 bytes for each 16,384 accounts. */

@@ -1,6 +1,6 @@
 package dev.rensa.node.chain;
 
-/** The tables of the chain's storage. On disk a table goes by {@link #label}: add, never rename. */
+/** The tables of the chain's storage. A table is stored under its {@link #label}, so labels must never change. */
 public enum Column {
     /** Block hash → header, cumulative work, state. */
     HEADERS("headers"),

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the branch to follow and moves the ledger there: most cumulative work, at equal work the lower hash, among the
- * branches whose bodies are here, that break no rule and that part from the canonical chain not too deep. Owned by the
- * writer thread.
+ * Chooses the best branch and moves the ledger to it. The branch with the most cumulative work wins, and the lower hash
+ * breaks a tie. A candidate must have all its bodies, break no rule, and fork within the reorganisation limit. Owned by
+ * the writer thread.
  */
 final class ForkChoice {
     /** Blocks on refused branches that are remembered; one that is forgotten is judged again, to the same end. */
@@ -324,10 +324,13 @@ final class ForkChoice {
         if (isLimitedByBase()) {
             return new Rejection(
                     RejectionReason.REORGANISATION_TOO_DEEP,
-                    "a branch with more work forks from the canonical chain below height " + ledger.baseHeight() + ", this node's snapshot base, and is not followed; if it is right, empty the data " + "directory and join again");
+                    "a branch with more work forks from the canonical chain below height " + ledger.baseHeight()
+                            + ", this node's snapshot base, and is not followed; if it is right, empty the data "
+                            + "directory and join again");
         }
         return new Rejection(
                 RejectionReason.REORGANISATION_TOO_DEEP,
-                "a branch with more work forks from the canonical chain more than " + maxReorganisationDepth + " blocks below its head; it is not followed unless max-reorg-depth is raised");
+                "a branch with more work forks from the canonical chain more than " + maxReorganisationDepth
+                        + " blocks below its head; it is not followed unless max-reorg-depth is raised");
     }
 }

@@ -6,7 +6,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
 
-/** Walks the header tree: every header is what its key says, has its parent, its work and what its state promises. */
+/** Walks the header tree and checks each header's hash, parent, work and state. */
 final class HeaderAudit {
     /** Later than any block: when a stored block came, it was not from the future. */
     static final long END_OF_TIME_MILLIS = Long.MAX_VALUE / 2;
@@ -56,7 +56,8 @@ final class HeaderAudit {
         });
         storage.scan(Column.CHILDREN, new byte[0], null, (key, value) -> children++);
         if (children != headers - 1) {
-            throw new StorageException("the index of children has " + children + " entries; " + headers + " headers require " + (headers - 1));
+            throw new StorageException("the index of children has " + children + " entries; " + headers
+                    + " headers require " + (headers - 1));
         }
         for (HeaderRecord tip : tree.tips()) {
             if (tip.isInvalid()) {

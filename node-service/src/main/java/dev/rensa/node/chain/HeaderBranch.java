@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Valid headers that nobody stores yet, since they show too little work: only what judging the next ones takes is kept, some
- * kilobytes however long the branch is. Immutable.
+ * A branch of valid headers that has too little work to be stored. It keeps only the data needed to validate the next
+ * headers, which is a few kilobytes for a branch of any length. Immutable.
  */
 public final class HeaderBranch {
     /** Ten million headers in full messages: more than a century of blocks, and 160 kB. */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes one list of headers into the tree, in one batch, if their work is worth the room: otherwise whoever makes cheap
- * headers could fill the disk. The work of the last one speaks for all, and the last ones are what judging the next asks
- * for, so a list must be one branch. For one list and the writer thread.
+ * Adds a list of headers to the tree in one batch, if they have enough work. Without that condition, cheap headers
+ * could fill the disk. The list must be a single branch, because the work of its last header counts for all and its
+ * last headers are used to validate the next list. Each instance handles one list on the writer thread.
  */
 final class HeaderIntake {
     private final HeaderTree headers;
@@ -118,7 +118,8 @@ final class HeaderIntake {
     /** P-17 of docs/protocol-peers.md: headers of one answer follow one another. */
     private static Rejection unlinked(BlockHash hash, BlockHash before) {
         return new Rejection(
-                RejectionReason.MALFORMED, "header " + hash + " is not the child of " + before + ", the previous header");
+                RejectionReason.MALFORMED,
+                "header " + hash + " is not the child of " + before + ", the previous header");
     }
 
     private Optional<Rejection> judge(BlockHeader header, BlockHash hash, long nowMillis) {

@@ -2,7 +2,7 @@ package dev.rensa.node.chain;
 
 import dev.rensa.protocol.verdict.Rejection;
 
-/** What became of headers that were offered. */
+/** The result of submitting headers. */
 public sealed interface HeaderOutcome {
 
     /**

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** R-H2 to R-H9 of docs/protocol.md: what a header must fulfil on top of its parent. R-H1 is the decoder's. */
+/** R-H2 to R-H9 of docs/protocol.md: the rules for a header given its parent. The decoder checks R-H1. */
 final class HeaderRules {
     /** Blocks whose median time a new block must exceed, Bitcoin's number. */
     static final int MEDIAN_BLOCKS = 11;
@@ -45,7 +45,8 @@ final class HeaderRules {
         if (!header.target().equals(required)) {
             return rejected(
                     RejectionReason.WRONG_TARGET,
-                    "the target bits are " + header.target().toHex() + ", height " + header.height() + " requires " + required.toHex());
+                    "the target bits are " + header.target().toHex() + ", height " + header.height() + " requires "
+                            + required.toHex());
         }
         // R-H9: the header proves that it was made by the rules.
         Optional<Rejection> unproven = consensus.checkProof(header, hash);
@@ -78,7 +79,8 @@ final class HeaderRules {
         if (header.timestampMillis() <= median) {
             return rejected(
                     RejectionReason.TIMESTAMP_TOO_OLD,
-                    "the timestamp " + header.timestampMillis() + " ms is not above " + median + " ms, the median of the previous blocks");
+                    "the timestamp " + header.timestampMillis() + " ms is not above " + median
+                            + " ms, the median of the previous blocks");
         }
         return consensus.checkClock(header, nowMillis);
     }

@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.work.CompactTarget;
 
 /**
- * What the rules ask of the next block's header, whatever its transactions are.
+ * The fields of the next block's header that do not depend on its transactions.
  *
  * @param height one above the head's
  * @param parent the head

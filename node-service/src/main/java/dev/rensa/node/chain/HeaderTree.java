@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All headers that are known, with the ways down to the parent and up to the children. They are in the storage; memory
- * holds a bounded number of recent ones and the tips.
+ * All known headers, with links to their parents and children. They are in the storage; memory holds a bounded number
+ * of recent ones and the tips.
  *
  * <p>Owned by the writer thread, but for {@link #peek} and {@link #tipHashes}.
  */

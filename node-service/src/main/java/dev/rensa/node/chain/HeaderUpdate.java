@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Changes to the header tree that are stored together, readable before they are. For the writer thread. */
+/** Changes to the header tree that are stored atomically. They can be read before the commit. Writer thread only. */
 final class HeaderUpdate {
     private final HeaderTree tree;
     private final StorageBatch batch = new StorageBatch();

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The canonical chain and the accounts at its head. A block is connected or disconnected by one batch, so that whoever
- * reads, also after a kill, sees the state before or the state behind it.
+ * The canonical chain and the accounts at its head. A block is connected or disconnected by one batch, so that a reader
+ * sees the state either before or after the block, even after a crash.
  *
  * <p>The writer thread changes it; any thread reads.
  */

@@ -3,7 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 
-/** What a look at a body alone, without any account, has shown. */
+/** The result of checking a block body without accounts. */
 public sealed interface PreparedBlock {
 
     BlockHash hash();

@@ -10,7 +10,7 @@ import dev.rensa.protocol.work.CompactTarget;
 import java.util.List;
 import java.util.Optional;
 
-/** A miner that finds a hash below the target makes a block, and the branch with the most work counts. */
+/** Proof-of-work consensus. A block's hash must meet the target, and the branch with the most work wins. */
 public final class ProofOfWork implements Consensus {
 
     /** How far a block may be ahead of the local clock. */

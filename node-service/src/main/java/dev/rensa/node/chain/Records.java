@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The binary form of what is stored, by the canonical codec. */
+/** Encodes and decodes stored values with the canonical codec. */
 final class Records {
     /** The value of a key that says everything by being there. */
     static final byte[] PRESENT = new byte[0];
@@ -173,7 +173,8 @@ final class Records {
             return decoder.get();
         } catch (MalformedException | IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException e) {
             throw new StorageException(
-                    "the store is damaged: a value cannot be decoded. Restore the data directory, or delete" + " it and let the node catch up from its peers",
+                    "the store is damaged: a value cannot be decoded. Restore the data directory, or delete"
+                            + " it and let the node catch up from its peers",
                     e);
         }
     }

@@ -8,8 +8,8 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of the storage in which some accounts are as they were before. They lie in one array, 48 bytes each, in the
- * order of their keys. Readable from any thread, as the snapshot is.
+ * A storage snapshot in which some accounts are reset to earlier values. These accounts are kept in one array, 48 bytes
+ * each, sorted by key. Readable from any thread.
  */
 final class RewoundAccounts implements StorageSnapshot {
     private static final int ROW_BYTES = PublicKey.LENGTH + Records.ACCOUNT_BYTES;

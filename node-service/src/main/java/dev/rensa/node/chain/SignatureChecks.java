@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Checks signatures away from the writer thread, on all cores, and comes back to it. */
+/** Checks signatures on all cores and delivers the result on the writer thread. */
 public interface SignatureChecks {
 
     /**

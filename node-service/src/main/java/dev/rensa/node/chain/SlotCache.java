@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of fixed size in which every key has one slot and the newest key of a slot stays: memory is bounded, reading
- * takes no lock, and keys are hashes, so they spread by themselves.
+ * A fixed-size cache in which each key maps to one slot and the newest entry wins. Reads take no lock. Keys are hashes,
+ * so they are evenly distributed.
  *
- * <p>Any thread reads. Only the writer thread fills it: a reader that stored what it read a moment ago could bring back a
- * value that the writer has replaced meanwhile.
+ * <p>Any thread reads. Only the writer thread fills it: a reader that stored what it read a moment ago could bring back
+ * a value that the writer has replaced meanwhile.
  */
 final class SlotCache<K, V> {
     private record Slot<K, V>(K key, V value) {}

@@ -19,11 +19,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Taking over the accounts behind a block instead of applying all blocks up to it. Buckets come in any order, each batch of
- * them atomic with the note of which are here, so that a kill loses nothing; when all are here, one batch makes the block
- * the head. While an import is under way the stored accounts are those of no block, and the head does not move.
+ * Imports the accounts after a block instead of applying all blocks up to it. Buckets arrive in any order. Each batch
+ * is stored atomically with the import's progress, so a crash loses nothing. A final batch makes the block the head.
+ * During an import the stored accounts match no block, and the head does not move.
  *
- * <p>What is stored must have been proved by the caller. Writer thread only, but for {@link #isUnderWay}.
+ * <p>The caller must verify the data first. Writer thread only, except for {@link #isUnderWay}.
  */
 public final class StateImport {
     static final byte[] TARGET_KEY = "import".getBytes(StandardCharsets.US_ASCII);

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest checkpoint states of a store that was just opened, by walking the undo records down from its head: what
- * a process kept of them ended with it. Reads snapshots only, so it may run on any thread beside the writer. For one walk.
+ * Rebuilds the newest checkpoint states after a restart, by walking the undo records down from the head. It reads only
+ * snapshots, so it may run concurrently with the writer. Each instance is used once.
  */
 final class StateRewind {
     /** Changes of accounts that are taken back at most: some 10 MB a state. A busier network has new states soon. */
@@ -108,7 +108,8 @@ final class StateRewind {
             roots = roots.with(StoredAccounts.roots(accounts, changed));
         }
         if (!roots.stateRoot().equals(stored.get())) {
-            throw new StorageException("the store is damaged: the accounts after block " + block + " do not match its state root");
+            throw new StorageException(
+                    "the store is damaged: the accounts after block " + block + " do not match its state root");
         }
         changed = new BitSet(BucketRoots.BUCKETS);
         snapshots.remove();

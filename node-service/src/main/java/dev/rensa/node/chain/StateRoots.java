@@ -11,10 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State roots (docs/protocol.md §6): the commitment to all accounts behind each block at a multiple of the checkpoint
- * interval, by that block's hash. The writer only takes a snapshot when such a block is connected; the hashing goes on in
- * the background, for which a whole interval is time. The root of a bucket stays right until one of its accounts changes,
- * on whatever branch, so a root costs hashing the buckets touched since the last one and no more.
+ * State roots (docs/protocol.md §6): the commitment to all accounts after each block at a multiple of the checkpoint
+ * interval, keyed by that block's hash. The writer only takes a snapshot when such a block is connected. Hashing runs
+ * in the background and may take a whole interval. The root of a bucket stays valid until one of its accounts changes,
+ * on any branch, so only the buckets changed since the last root are hashed.
  *
  * <p>Owned by the writer thread, but for {@link #find} and {@link #kept}.
  */

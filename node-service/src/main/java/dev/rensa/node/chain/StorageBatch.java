@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that are stored all or not at all, in the order in which they were added. For one thread. */
+/** Changes that are stored atomically, in the order in which they were added. For one thread. */
 public final class StorageBatch {
     private final List<Change> changes = new ArrayList<>();
 

@@ -3,8 +3,8 @@ package dev.rensa.node.chain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage failed or holds what it cannot hold: our failure, never a peer's fault. Nothing may be written after it;
- * the process should end and start again from what is on disk.
+ * The storage failed or is corrupt. This is a local failure and never a peer's fault. Nothing may be written
+ * afterwards. The process should exit and restart from the data on disk.
  */
 public final class StorageException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reading tables of bytes, from any thread. Arrays that are handed out belong to the storage and must not be changed.
- * Every method throws {@link StorageException} when the storage fails.
+ * Reads tables of bytes, from any thread. Returned arrays belong to the storage and must not be changed. Every method
+ * throws {@link StorageException} when the storage fails.
  */
 public interface StorageReader {
 

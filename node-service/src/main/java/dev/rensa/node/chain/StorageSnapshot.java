@@ -1,9 +1,9 @@
 package dev.rensa.node.chain;
 
 /**
- * A storage as it stood at one moment, readable from any thread until it is closed, however much is committed meanwhile. It
- * costs the disk what is overwritten meanwhile, so keep few. After the storage itself is closed, reading throws
- * {@link StorageException} and closing does nothing.
+ * A point-in-time view of a storage, readable from any thread until it is closed. It keeps overwritten data on disk, so
+ * few should be open. After the storage itself is closed, reading throws {@link StorageException} and closing does
+ * nothing.
  */
 public interface StorageSnapshot extends StorageReader, AutoCloseable {
 

@@ -3,7 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.crypto.BlockHash;
 
 /**
- * Where a transaction stands on the canonical chain.
+ * The position of a transaction on the canonical chain.
  *
  * @param index position in the block, from 0
  */

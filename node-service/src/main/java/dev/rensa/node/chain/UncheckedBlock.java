@@ -3,7 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 
-/** A header of the tree and the bytes that are said to be its body. */
+/** A known header and the unverified bytes of its body. */
 public final class UncheckedBlock {
     private final BlockHash hash;
     private final BlockHeader header;

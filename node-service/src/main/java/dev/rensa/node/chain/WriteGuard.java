@@ -2,7 +2,10 @@ package dev.rensa.node.chain;
 
 import java.util.function.Supplier;
 
-/** After a failure half-way, memory and storage may differ: only opening the storage anew is safe. Writer thread only. */
+/**
+ * Blocks all writes after a failed one. Memory and storage may then differ, so the storage must be reopened. Writer
+ * thread only.
+ */
 final class WriteGuard {
     private boolean failed;
 

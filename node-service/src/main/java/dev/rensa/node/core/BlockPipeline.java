@@ -25,8 +25,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The way of a block into the chain: its body is read, held against its header and its signatures are checked away from the
- * writer thread, then the ledger judges, then everyone hears. While one is judged, those behind it are being checked.
+ * Processes incoming blocks. Other threads decode the body, compare it with the header and check the signatures. The
+ * writer then applies the block to the ledger and notifies the listeners. Later blocks are checked while one is being
+ * applied.
  */
 final class BlockPipeline implements BlockIntake {
 

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What is known of this node's clock.
+ * The state of this node's clock.
  *
- * @param offsetMillis this node's clock minus the median of its peers' clocks, positive where it is ahead; empty if no peer
- *     tells its time
+ * @param offsetMillis this node's clock minus the median of its peers' clocks, positive where it is ahead; empty if no
+ *     peer reports its time
  * @param peers independent peers that were compared
- * @param blockedMillis how long no block can follow the head, because the newest blocks are dated ahead of this clock (R-H5
- *     and R-H6 of docs/protocol.md); 0 normally
+ * @param blockedMillis how long no block can follow the head, because the newest blocks are dated ahead of this clock
+ *     (R-H5 and R-H6 of docs/protocol.md); 0 normally
  */
 public record ClockReport(State state, OptionalLong offsetMillis, int peers, long blockedMillis) {
 

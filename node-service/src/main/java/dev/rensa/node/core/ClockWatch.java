@@ -15,9 +15,9 @@ import java.util.Set;
 /**
  * Compares this node's clock with those of its peers, and with the times of the newest blocks.
  *
- * <p>Each independent peer has one voice, and this node has one too. Its clock counts as wrong only if more than half of all
- * voices say so in the same direction. So a minority of peers cannot make a node doubt its clock, and a wrong clock is noticed on
- * its own machine alone: the node whose clock is the middle one never doubts it, whatever the others show.
+ * <p>Each independent peer has one vote, and so has this node. The clock counts as wrong only if more than half of the
+ * votes agree on the direction. A minority of peers therefore cannot make a node distrust its clock. A wrong clock is
+ * reported only on its own machine, and the node with the median clock never reports one.
  *
  * <p>Writer thread only, but for the report.
  */

@@ -43,11 +43,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * One node without sockets, disk, clock and threads. All methods belong to the writer thread, but for those that say
- * otherwise.
+ * One node without sockets, disk, clock and threads. All methods belong to the writer thread, unless stated otherwise.
  *
- * <p>A {@link dev.rensa.node.chain.StorageException} passes through: nothing may be called after it, and a new node must
- * be opened on what the storage holds.
+ * <p>A {@link dev.rensa.node.chain.StorageException} is propagated. Nothing may be called after it, and a new node must
+ * be opened on the storage.
  */
 public final class NodeCore implements PeerEvents {
 
@@ -269,8 +268,7 @@ public final class NodeCore implements PeerEvents {
             case Message.Consensus _ ->
                 link.penalise(
                         100,
-                        new Rejection(
-                                RejectionReason.UNEXPECTED_MESSAGE, "received votes on a proof-of-work network"));
+                        new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "received votes on a proof-of-work network"));
             case Message.Ping _, Message.Pong _, Message.Goodbye _ -> {
                 // The transport answers these itself.
             }

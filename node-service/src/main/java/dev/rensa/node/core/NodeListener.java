@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hears what happens in a node, on the writer thread, after it happened. It must return at once and not call back into
- * the node. What it hears as {@link MempoolListener} the mempool tells it, so hand the same object to both. What travels
- * between nodes it is told as {@link RelayListener}.
+ * Receives node events on the writer thread, after they happened. It must return immediately and must not call back
+ * into the node. The mempool sends the {@link MempoolListener} events, so pass the same object to both. Relay traffic
+ * is reported through {@link RelayListener}.
  */
 public interface NodeListener extends MempoolListener, RelayListener {
 

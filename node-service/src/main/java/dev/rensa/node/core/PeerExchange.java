@@ -18,10 +18,12 @@ import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Tells peers of one another: a new one of others, some others of the new one, and each peer now and then of some others
- * again, because messages get lost and tables forget. Only nodes that are connected here are told of, never what others told:
- * an address travels one step, so that made-up ones do not spread. For the same reason a host that a peer merely claims is not
- * passed on before this node has met the peer there. Writer thread only.
+ * Shares addresses between peers. A new peer gets the addresses of others, and some others get its address. Each peer
+ * also gets some addresses periodically, because messages get lost and table entries expire.
+ *
+ * <p>Only the addresses of connected nodes are shared. An address thus travels one hop, and fake ones do not spread.
+ * For the same reason, a host that a peer advertises is shared only after this node has reached the peer there. Writer
+ * thread only.
  */
 final class PeerExchange {
 

@@ -23,11 +23,12 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Addresses at which a node of this network proved its key, kept over restarts: a node that comes back finds those it knew,
- * whatever it is told meanwhile. Nothing enters by hearsay, and one network of neighbours gets a bounded share.
+ * Stores the addresses at which a node of this network proved its key. A restarted node can thus find its former peers,
+ * regardless of the addresses that others send. Unverified addresses are never added, and each address group has a
+ * limited share.
  *
- * <p>Its file holds one line an address: {@code host:port key millis}. A line that cannot be read is passed over: the book
- * saves time and nothing depends on it. Safe for use by several threads.
+ * <p>The file has one line per address: {@code host:port key millis}. Unreadable lines are skipped, because the book is
+ * only an optimisation. Thread-safe.
  */
 public final class AddressBook implements CandidateSource {
 
@@ -143,7 +144,8 @@ public final class AddressBook implements CandidateSource {
                 Files.readString(file, StandardCharsets.ISO_8859_1).lines().forEach(this::read);
             }
         } catch (IOException e) {
-            LOG.warnf("The addresses of peers in %s cannot be read; they are discovered again: %s", file, e.getMessage());
+            LOG.warnf(
+                    "The addresses of peers in %s cannot be read; they are discovered again: %s", file, e.getMessage());
         }
     }
 

@@ -10,7 +10,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
 
 /**
- * What a node calls out on its local network. It is hearsay like any address: who is there shows in the handshake.
+ * A node's announcement on its local network. Like any address, it is unverified until the handshake.
  *
  * <pre>
  * u32 magic | u8 version | 32 network | 32 nodeKey | u16 port

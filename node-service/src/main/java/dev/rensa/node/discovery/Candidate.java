@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * An address that a source named, and what became of it.
+ * A discovered address and its connection state.
  *
- * @param source {@link CandidateSource#name()} of the first that named it
- * @param nodeKey who proved to listen there, when last asked
+ * @param source {@link CandidateSource#name()} of the first source that reported it
+ * @param nodeKey the key that was proved at the last attempt
  * @param rejection why it is not connected; empty while it is, or while it is dialled for the first time
  * @param lastAttemptMillis when it was last dialled, since 1970-01-01 UTC; empty if never
- * @param nextAttemptMillis until when it is left in peace, since 1970-01-01 UTC; empty if it may be dialled any time
+ * @param nextAttemptMillis earliest time of the next attempt, since 1970-01-01 UTC; empty if it may be dialled any time
  */
 public record Candidate(
         PeerAddress address,

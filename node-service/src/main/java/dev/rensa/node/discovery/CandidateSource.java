@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** One way to learn where nodes may listen. */
+/** A source of addresses at which nodes may listen. */
 public interface CandidateSource {
 
     /** What the API calls it: {@code probe}, {@code dns}, {@code static}, … */

@@ -16,13 +16,18 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Every address that was found lately and what became of it. Safe for use by several threads.
+ * All recently discovered addresses and their connection states. Thread-safe.
  *
- * <p>When an address is dialled again: at the next run if nobody answered and the operator's own sources name it, for a node
- * that starts must be found soon; after ever longer pauses, up to {@link #MAX_PAUSE_MILLIS} and a quarter by chance, if
- * somebody answered and refused, for that seldom changes, or if only others' word speaks for it; not for an hour if it is this
- * node itself. An address whose node is connected by another one is asked again now and then, because
- * addresses change owners.
+ * <p>An address is dialled again:
+ *
+ * <ul>
+ *   <li>at the next run, if it did not respond and comes from the operator's sources, so that a starting node is found
+ *       quickly;
+ *   <li>with a growing backoff of up to {@link #MAX_PAUSE_MILLIS} plus up to 25% jitter, if it refused the connection
+ *       (which rarely changes) or was only reported by other nodes;
+ *   <li>after an hour, if it belongs to this node;
+ *   <li>occasionally, if its node is connected at another address, because addresses change owners.
+ * </ul>
  */
 final class CandidateTable {
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who is connected at one moment.
+ * A snapshot of the connected peers.
  *
  * @param byAddress addresses that certainly lead to a connected node
  * @param outbound addresses of those that this node dialled

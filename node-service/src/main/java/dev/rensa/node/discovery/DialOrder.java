@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * In which order candidates are dialled, so that nobody can choose a node's peers for it: what the operator's own sources
- * name and what others told come in turn, however much is told; among each, networks of neighbours come in turn, those with the
- * fewest outbound links first; within a network chance decides. Names that others told count as one network, and that comes
- * last: names cost nothing, and behind all of them may sit the same host.
+ * Orders the candidates so that an attacker cannot choose a node's peers. Addresses from the operator's sources
+ * alternate with those from other nodes, however many of those there are. Within each kind, address groups take turns,
+ * starting with those that have the fewest outbound links. The order within a group is random. Host names from other
+ * nodes form one group that comes last, because names are free and may all point to one host.
  */
 final class DialOrder {
 

@@ -23,8 +23,7 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Looks for nodes and dials those that are not connected. Each address that any source named keeps the reason why it is or
- * is not a peer.
+ * Looks for nodes and dials those that are not connected. It records for each address why it is or is not connected.
  *
  * <p>Safe for use by several threads.
  */

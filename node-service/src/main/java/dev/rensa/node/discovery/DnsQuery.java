@@ -13,7 +13,7 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
-/** Asks a DNS server, over TCP where the answer is too long for UDP. Nothing is remembered. It blocks. */
+/** A blocking, uncached DNS query. It falls back to TCP if the response is too long for UDP. */
 final class DnsQuery {
 
     private static final String QUERY_MILLIS = "1500";

@@ -15,8 +15,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names that stand for many nodes, as a headless service on Kubernetes does. A name that begins with an underscore
- * ({@code _peer._tcp.rensa-headless.default.svc.cluster.local}) is asked for SRV records, which bring ports with them; any
+ * Resolves names that point to many nodes, such as a Kubernetes headless service. A name that begins with an underscore
+ * ({@code _peer._tcp.rensa-headless.default.svc.cluster.local}) is queried for SRV records, which include ports; any
  * other for A and AAAA records, to which the configured port is added.
  */
 public final class DnsSource implements CandidateSource {
@@ -94,7 +94,8 @@ public final class DnsSource implements CandidateSource {
             boolean tell = before.times() + 1 >= TOLD_AFTER_FAILURES;
             if (tell && !before.told()) {
                 LOG.warnf(
-                        "The name %s (rensa.discovery.dns.names) failed to resolve %d times in a row, so it " + "provides no nodes: %s",
+                        "The name %s (rensa.discovery.dns.names) failed to resolve %d times in a row, so it "
+                                + "provides no nodes: %s",
                         name, before.times() + 1, failure.getMessage());
             }
             return new Failing(before.times() + 1, tell);

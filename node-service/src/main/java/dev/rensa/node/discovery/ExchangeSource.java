@@ -18,9 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
- * Addresses that connected nodes told of. They are hearsay: each teller has its own few places, and when all are taken the
- * network of neighbours gives way whose nodes told the most, for keys cost nothing and addresses in many networks do. What is not
- * told again is forgotten. Safe for use by several threads.
+ * Unverified addresses received from peers. Each peer has a few slots. When the table is full, entries are evicted from
+ * the address group whose peers sent the most, because keys are free but addresses in many networks are not. An address
+ * expires unless it is sent again. Thread-safe.
  */
 public final class ExchangeSource implements CandidateSource {
 

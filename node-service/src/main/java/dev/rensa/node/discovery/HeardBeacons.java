@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Beacons that were heard lately, bounded in number and in pace. Safe for use by several threads. */
+/** Recently received beacons, limited in number and rate. Thread-safe. */
 final class HeardBeacons {
 
     /** Addresses that are remembered; the one heard longest ago makes room. */

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 
 /**
- * Calls out on the local network where this node listens, and hears others do so: for a LAN without DNS. One call a run on
- * each interface, to an IPv4 and an IPv6 group that routers do not pass on.
+ * Sends and receives multicast beacons, for a LAN without DNS. Each run sends one beacon per interface to an IPv4 and
+ * an IPv6 group that routers do not forward.
  */
 public final class MulticastSource implements CandidateSource, AutoCloseable {
 

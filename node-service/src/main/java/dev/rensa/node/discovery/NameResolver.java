@@ -5,7 +5,7 @@ import dev.rensa.node.peer.PeerAddress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Asks the domain name system. Each answer is fresh; a name without an answer gives an empty list or a failed stage. */
+/** Resolves DNS names without caching. A name without an answer gives an empty list or a failed stage. */
 public interface NameResolver extends HostResolver {
 
     /** Targets and ports of a name's SRV records, in order of priority. */

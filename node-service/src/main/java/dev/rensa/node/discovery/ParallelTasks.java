@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does asynchronous work on many items, a bounded number of them at a time. Each lane takes the next item when its last is
- * done, so one slow item holds up its lane alone.
+ * Runs asynchronous work on many items with limited concurrency. Each lane takes the next item when its previous one is
+ * done, so a slow item delays only its own lane.
  */
 final class ParallelTasks<T, R> {
 

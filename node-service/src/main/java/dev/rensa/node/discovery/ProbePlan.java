@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Every host × every port that a probing run knocks at.
+ * The hosts and ports to probe. Every port is probed on every host.
  *
  * @param hosts names and literal addresses
  * @param ports 1 to 65,535
@@ -58,7 +58,8 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
 
     private static void requireSize(long probes) {
         if (probes > MAX_PROBES) {
-            throw new IllegalArgumentException("probing " + probes + " addresses exceeds the limit of " + MAX_PROBES + ": configure fewer hosts or fewer ports");
+            throw new IllegalArgumentException("probing " + probes + " addresses exceeds the limit of " + MAX_PROBES
+                    + ": configure fewer hosts or fewer ports");
         }
     }
 
@@ -122,7 +123,8 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
     private static List<String> between(String entry, BigInteger first, BigInteger last, int width) {
         BigInteger count = last.subtract(first).add(BigInteger.ONE);
         if (count.compareTo(BigInteger.valueOf(MAX_PROBES)) > 0) {
-            throw new IllegalArgumentException("\"" + entry + "\" contains " + count + " hosts; at most " + MAX_PROBES + " addresses are probed: configure a smaller range");
+            throw new IllegalArgumentException("\"" + entry + "\" contains " + count + " hosts; at most " + MAX_PROBES
+                    + " addresses are probed: configure a smaller range");
         }
         List<String> hosts = new ArrayList<>(count.intValueExact());
         for (BigInteger at = first; at.compareTo(last) <= 0; at = at.add(BigInteger.ONE)) {

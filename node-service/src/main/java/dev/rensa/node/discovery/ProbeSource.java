@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Knocks at every host × every port of a plan, in parallel: where a TCP connection opens, a node may listen. The connection
- * is closed without a byte; whether a node is there shows in the handshake of the dial that follows.
+ * Probes every host and port of a plan in parallel. An address that accepts a TCP connection becomes a candidate. The
+ * probe sends no data; the handshake of the following dial shows whether a node listens there.
  */
 public final class ProbeSource implements CandidateSource, AutoCloseable {
 

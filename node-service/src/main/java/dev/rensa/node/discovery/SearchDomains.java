@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Turns a relative name into the full ones to ask for, as resolv.conf(5) has it: a name with a dot at its end is full; one with
- * at least {@code ndots} dots is asked for as it stands first, any other one in the search domains first.
+ * Expands a relative name as resolv.conf(5) specifies. A name that ends with a dot is absolute. A name with at least
+ * {@code ndots} dots is first tried as it is. Any other name is first tried in the search domains.
  *
  * @param domains in order, without dots at their ends; at most 32
  */

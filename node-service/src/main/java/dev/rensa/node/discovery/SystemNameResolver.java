@@ -10,12 +10,12 @@ import java.util.concurrent.CompletionStage;
 import javax.naming.NamingException;
 
 /**
- * A and AAAA records as the machine resolves them (hosts file and search domains included), SRV records from its DNS servers;
- * or all of them from one given server. Relative names are looked for in the search domains. DNS is asked anew each time, over
- * TCP where an answer is too long for UDP.
+ * A and AAAA records as the machine resolves them (hosts file and search domains included), SRV records from its DNS
+ * servers; or all of them from one given server. Relative names are looked for in the search domains. DNS is queried
+ * each time, over TCP where an answer is too long for UDP.
  *
- * <p>The JVM keeps the machine's answers unless it is told not to, and reads the setting once, at its first look-up: set the
- * security properties {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} low before anything else.
+ * <p>The JVM caches the system's answers by default, and reads the setting once, at its first look-up: set the security
+ * properties {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} low before anything else.
  */
 public final class SystemNameResolver implements NameResolver {
 

@@ -2,7 +2,7 @@ package dev.rensa.node.gossip;
 
 import dev.rensa.node.peer.NodeKey;
 
-/** One peer's share in what is wanted, asked for and being checked. Writer thread only. */
+/** One peer's share of the transactions that are wanted, requested or being checked. Writer thread only. */
 final class Announcer {
 
     private final NodeKey key;

@@ -4,7 +4,9 @@ import dev.rensa.protocol.crypto.BlockHash;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** When peers first told of blocks, to measure how long it takes until they are connected. Writer thread only. */
+/**
+ * Records when blocks were first announced, to measure how long it takes until they are connected. Writer thread only.
+ */
 public final class BlockAnnouncementTimes {
 
     /** Blocks that are remembered; what is first seen while catching up is not measured for long. */

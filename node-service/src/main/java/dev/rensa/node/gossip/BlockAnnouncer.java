@@ -15,9 +15,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells every peer our canonical tip whenever it changes: on relay links with the block in compact form, elsewhere, and to
- * those who have the block already, with the header alone. The 197 bytes let a peer know that its block arrived and how far
- * we are. A block is told of only once it was connected here: what a node announces, it vouches for. Writer thread only.
+ * Announces each new canonical tip to all peers. Relay links get the compact block. Other peers, and those that already
+ * have the block, get only the header. These 197 bytes confirm that a peer's block arrived and show this node's height.
+ * A block is announced only after it is connected, because peers hold the sender responsible for it. Writer thread
+ * only.
  */
 public final class BlockAnnouncer {
 

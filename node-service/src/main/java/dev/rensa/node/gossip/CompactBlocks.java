@@ -26,9 +26,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes blocks in compact form: a header whose work was judged already, and names of transactions most of which are here.
- * What is missing is asked for once, of the peer that sent it; where that does not lead to a block with the right root, the
- * whole body is fetched instead. Writer thread only.
+ * Receives compact blocks. A compact block has a header whose work is already validated, and the short ids of
+ * transactions that are mostly known. Missing transactions are requested once from the sender. If the result has the
+ * wrong root, the whole body is fetched instead. Writer thread only.
  */
 public final class CompactBlocks {
 
@@ -187,7 +187,8 @@ public final class CompactBlocks {
             link.penalise(
                     20,
                     new Rejection(
-                            RejectionReason.NOT_CANONICAL, "a compact block has the same short id for two transactions"));
+                            RejectionReason.NOT_CANONICAL,
+                            "a compact block has the same short id for two transactions"));
             return null;
         }
         return rebuild;
@@ -226,7 +227,8 @@ public final class CompactBlocks {
             link.penalise(
                     10,
                     new Rejection(
-                            RejectionReason.UNEXPECTED_MESSAGE, "the peer sent block transactions that were not requested"));
+                            RejectionReason.UNEXPECTED_MESSAGE,
+                            "the peer sent block transactions that were not requested"));
             return;
         }
         late.remove(link.key());

@@ -9,7 +9,10 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A block as this node gives it to peers: names that are the same for all, and for each what it is known to lack. */
+/**
+ * The compact form of an outgoing block. All peers get the same short ids, and each gets the transactions that it is
+ * known to lack.
+ */
 final class CompactForm {
 
     private final ChainHead head;

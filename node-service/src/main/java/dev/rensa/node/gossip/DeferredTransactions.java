@@ -11,8 +11,9 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * Relayed transactions that were refused for what a block may change. A transfer can overtake the block that funds its
- * sender, and nobody would send it a second time. Their signatures may not have been checked, so no peer may have many.
+ * Relayed transactions that were rejected for a reason that a new block may remove. A transfer can arrive before the
+ * block that funds its sender, and no peer would send it again. Their signatures may be unchecked, so each peer's share
+ * is small.
  */
 final class DeferredTransactions {
 

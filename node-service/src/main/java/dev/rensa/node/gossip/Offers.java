@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is in the mempool, and what was of late, under the short ids that it is announced by. A block may take a transaction
- * out of the mempool between announcement and question, and another block may bring it back: it is given away all the same.
+ * Current and recent mempool transactions, indexed by their announced short ids. A block may remove a transaction
+ * between announcement and request, and another block may bring it back, so it is still served.
  */
 final class Offers {
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One compact block of one peer on its way to a whole block. */
+/** The reconstruction of one compact block from one peer. */
 public final class Rebuild {
 
     private final BlockHeader header;

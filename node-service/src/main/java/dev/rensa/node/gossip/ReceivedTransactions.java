@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Judges what peers send, and remembers what need not be fetched again. Writer thread only. */
+/** Validates transactions from peers, and remembers which need not be fetched again. Writer thread only. */
 final class ReceivedTransactions {
 
     /** Most transactions from peers whose signatures are being checked; what is sent beyond them is not looked at. */

@@ -1,8 +1,8 @@
 package dev.rensa.node.gossip;
 
 /**
- * The last short ids that were put in, forgetting the older half at once when full: two plain sets cost less than a list
- * through all entries, and nothing depends on which of the old ones are forgotten.
+ * A set of recent short ids that drops its older half when full. Two plain sets are cheaper than a linked list, and it
+ * does not matter which old ids are dropped.
  */
 final class RecentIds {
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses the few links on which transactions are told and compact blocks given. Telling everybody would cost every node
- * as many announcements a transaction as it has peers. Each side of a link may choose it, so a node has twice as many of
- * them on average, and links chosen at random by all make a connected network of few steps. Writer thread only.
+ * Chooses the few links that carry transaction announcements and compact blocks. Using all links would cost one
+ * announcement per transaction and peer. Either side may choose a link, so a node has on average twice as many as it
+ * chooses. Random choices give a connected network with short paths. Writer thread only.
  */
 final class RelayLinks {
 

@@ -1,6 +1,6 @@
 package dev.rensa.node.gossip;
 
-/** Counts what travels between nodes. Called on the writer thread; it must return at once. */
+/** Counts relay traffic. Called on the writer thread; it must return immediately. */
 public interface RelayListener {
 
     /** What happened to transactions on links. */

@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
-/** What one peer has of transactions, what it was told and what it is owed. Writer thread only. */
+/**
+ * The relay state of one peer: which transactions it has, which were announced to it, and which it is waiting for.
+ * Writer thread only.
+ */
 final class RelayPeer {
 
     /** Ids that the peer is known to have or to have been told of: several seconds at any rate a chain can confirm; 2 MB. */

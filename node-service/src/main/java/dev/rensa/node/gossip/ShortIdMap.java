@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from short ids: open addressing with linear probing, without an object an entry. Peers choose ids, so the place of
- * one follows from a secret: nobody can aim many at one place.
+ * A map keyed by short ids. It uses open addressing with linear probing and no object per entry. Peers choose the ids,
+ * so slots are derived from a secret to prevent hash flooding.
  */
 final class ShortIdMap<V> {
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Short ids to ask for, collected a peer. */
+/** Short ids to request, grouped by peer. */
 final class ShortIdRequests {
 
     private final Map<NodeKey, ShortIdQueue> byPeer = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 package dev.rensa.node.gossip;
 
-/** A set of short ids, eight to thirty-two bytes an entry. Like {@link ShortIdMap} it keeps its order secret. */
+/** A set of short ids, eight to thirty-two bytes per entry. Like {@link ShortIdMap} it keeps its order secret. */
 final class ShortIdSet {
 
     private static final int FIRST_CAPACITY = 16;

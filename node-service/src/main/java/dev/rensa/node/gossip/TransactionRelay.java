@@ -28,9 +28,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the peers on relay links of new transactions by eight bytes of their ids, and fetches those that they tell of.
- * Pushing them unasked would save a round trip, but in a mesh a neighbour's announcement often overtakes the push, and
- * the same transaction is fetched a second time. Writer thread only.
+ * Announces new transactions on relay links by eight bytes of their ids, and fetches those that peers announce. Pushing
+ * whole transactions would save a round trip. In a mesh, however, a neighbour's announcement often arrives before the
+ * push, and the transaction would be transferred twice. Writer thread only.
  */
 public final class TransactionRelay {
 

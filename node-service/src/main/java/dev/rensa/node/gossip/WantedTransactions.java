@@ -10,9 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which announced transactions are wanted, who has them and who was asked. Each is asked of one peer at a time; one that
- * does not deliver costs {@link #TIMEOUT_MILLIS}, then the next announcer is asked, and the slow one is given less to do.
- * Every peer has a share that others cannot take from it. Writer thread only.
+ * Tracks which announced transactions are wanted, which peers have them and which peer was asked. Each is requested
+ * from one peer at a time. After {@link #TIMEOUT_MILLIS} the next announcer is asked, and the slow peer gets fewer
+ * requests. Every peer has a guaranteed share. Writer thread only.
  */
 final class WantedTransactions {
 

@@ -1,6 +1,8 @@
 package dev.rensa.node.gossip;
 
-/** Ids of transactions that came within the last seconds. What is older, peers have or will not take. */
+/**
+ * Ids of transactions received in the last few seconds. Peers either have older transactions or will not accept them.
+ */
 final class YoungTransactions {
 
     /** Youth lasts this long at least, and twice as long at most: several times what relaying takes. */

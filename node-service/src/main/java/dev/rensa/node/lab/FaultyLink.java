@@ -13,14 +13,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A link that holds messages back, and does not send all of them. Messages keep their order, as on any connection.
+ * A link that delays and drops messages. Messages keep their order, as on any connection.
  *
- * <p>A connection loses no message, so a lost one is one that is not sent. Most are refused, as a full link refuses them, and
- * the node finds another way: it tells its tip again, asks again, answers later. Questions for transactions vanish instead:
- * the node believes that they were asked, and learns better by its time-outs. Other questions and answers cannot vanish,
- * because whoever waits for answers in order would take the next for the one that is missing.
+ * <p>TCP does not lose messages, so loss is simulated by not sending. Most dropped messages are refused as if the link
+ * were full, and the node repeats the announcement, request or response later. Transaction requests are dropped
+ * silently, and the node notices by a timeout. Other requests and responses cannot be dropped silently, because
+ * responses are matched by their order.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class FaultyLink extends ForwardingLink {
 

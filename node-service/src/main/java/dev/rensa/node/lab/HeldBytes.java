@@ -1,6 +1,6 @@
 package dev.rensa.node.lab;
 
-/** Bounds what is held back on all links together. Safe for use by several threads. */
+/** Limits the total size of delayed messages on all links. Thread-safe. */
 final class HeldBytes {
 
     private final long maximum;

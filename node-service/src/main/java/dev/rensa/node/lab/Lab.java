@@ -20,9 +20,8 @@ import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * Faults of a node's own links, by node key, as they stand. It lies between the transport and the node's logic, so whatever
- * carries the messages, the logic meets the faults. They end with the process. Methods belong to the writer thread, but for
- * those that say otherwise.
+ * The active faults of a node's links, by node key. The lab sits between the transport and the node's logic, so it
+ * works with any transport. Faults end with the process. Writer thread only, unless stated otherwise.
  */
 public final class Lab implements PeerEvents {
 

@@ -1,15 +1,15 @@
 package dev.rensa.node.lab;
 
 /**
- * What is done to the link to one node. Either it is cut, or what this node sends on it comes late, or in part not at all,
- * or both; what the other side sends is that side's own affair.
+ * A fault of the link to one node. The link is either cut, or outgoing messages are delayed, dropped or both. Delay and
+ * loss do not affect incoming messages.
  *
- * @param cut whether there is no link: an open one is closed, and none is made either way
- * @param delayMillis how long each message is held back, 0 to {@link #MAX_DELAY_MILLIS}
- * @param jitterMillis how much longer at most, drawn anew for each message, 0 to {@link #MAX_DELAY_MILLIS}; messages keep
- *     their order
- * @param lossPercent of how many messages in a hundred are not sent, 0 to 100
- * @param seed of the draws
+ * @param cut whether the link is closed and new ones are refused in both directions
+ * @param delayMillis delay of each message, 0 to {@link #MAX_DELAY_MILLIS}
+ * @param jitterMillis maximum additional random delay per message, 0 to {@link #MAX_DELAY_MILLIS}; messages keep their
+ *     order
+ * @param lossPercent percentage of messages that are dropped, 0 to 100
+ * @param seed for the random decisions
  */
 public record LinkFault(boolean cut, int delayMillis, int jitterMillis, int lossPercent, long seed) {
 
@@ -33,7 +33,8 @@ public record LinkFault(boolean cut, int delayMillis, int jitterMillis, int loss
                 || jitterMillis > MAX_DELAY_MILLIS
                 || lossPercent < 0
                 || lossPercent > MAX_LOSS_PERCENT) {
-            throw new IllegalArgumentException("a fault is out of range: delay " + delayMillis + " ms, jitter " + jitterMillis + " ms, loss " + lossPercent + " %");
+            throw new IllegalArgumentException("a fault is out of range: delay " + delayMillis + " ms, jitter "
+                    + jitterMillis + " ms, loss " + lossPercent + " %");
         }
     }
 

@@ -3,8 +3,8 @@ package dev.rensa.node.lab;
 import java.util.OptionalLong;
 
 /**
- * A fault that was ordered and not healed yet.
+ * An active fault.
  *
- * @param untilMillis when it heals by itself, since 1970-01-01 UTC; empty if only an order heals it
+ * @param untilMillis when it heals by itself, since 1970-01-01 UTC; empty if only a command heals it
  */
 public record StandingFault(LinkFault fault, OptionalLong untilMillis) {}

@@ -29,7 +29,9 @@ public final class ChainExport {
      */
     public static void run(ChainView chain, Path file, ProgressBar progress) {
         if (chain.baseHeight() > 0) {
-            throw new MaintenanceException("This node joined from a snapshot at block " + chain.baseHeight() + " (rensa.sync.mode=snapshot). It lacks the blocks up to that height, so its export " + "could not be imported. Export from a node that has every block.");
+            throw new MaintenanceException("This node joined from a snapshot at block " + chain.baseHeight()
+                    + " (rensa.sync.mode=snapshot). It lacks the blocks up to that height, so its export "
+                    + "could not be imported. Export from a node that has every block.");
         }
         if (Files.exists(file)) {
             throw new MaintenanceException(file + " already exists; it is not overwritten. Choose another name.");
@@ -49,7 +51,8 @@ public final class ChainExport {
             }
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new MaintenanceException("The file " + unfinished + " cannot be written: " + e.getMessage() + ". Free some space or choose another path, and export again.");
+            throw new MaintenanceException("The file " + unfinished + " cannot be written: " + e.getMessage()
+                    + ". Free some space or choose another path, and export again.");
         }
         progress.say("Exported " + head.height() + " blocks to " + file + "; the last one is " + head.hash() + ".");
     }

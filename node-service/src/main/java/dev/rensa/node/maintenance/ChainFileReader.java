@@ -11,8 +11,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a chain file from its beginning to its end. Memory is taken as bytes arrive, never on the strength of a declared
- * length. Every method throws a {@link MaintenanceException} that says what is wrong with the file.
+ * Reads a chain file sequentially. Memory is allocated as bytes arrive, never based on a declared length. Every method
+ * throws a {@link MaintenanceException} that says what is wrong with the file.
  */
 final class ChainFileReader {
     private final InputStream in;
@@ -58,7 +58,8 @@ final class ChainFileReader {
         int version = reader.readU16();
         if (version != ChainFile.VERSION) {
             throw new MaintenanceException(
-                    "The file has version " + version + " of the format; this node supports version " + ChainFile.VERSION + ". Import it with the version of the node that exported it.");
+                    "The file has version " + version + " of the format; this node supports version "
+                            + ChainFile.VERSION + ". Import it with the version of the node that exported it.");
         }
         this.network = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         this.lastHeight = reader.readLong();
@@ -91,18 +92,21 @@ final class ChainFileReader {
         String name = "block " + height + " of " + lastHeight;
         int length = new ByteReader(read(Integer.BYTES, name)).readInt();
         if (length < ChainFile.MIN_BLOCK_BYTES || length > ChainFile.MAX_BLOCK_BYTES) {
-            throw new MaintenanceException("The file is damaged: " + name + " declares " + Integer.toUnsignedString(length) + " bytes. The blocks before it were imported.");
+            throw new MaintenanceException("The file is damaged: " + name + " declares "
+                    + Integer.toUnsignedString(length) + " bytes. The blocks before it were imported.");
         }
         byte[] bytes = read(length, name);
         BlockHeader header;
         try {
             header = BlockHeader.read(new ByteReader(bytes, 0, BlockHeader.BYTES));
         } catch (MalformedException e) {
-            throw new MaintenanceException("The file is damaged: " + name + " has no valid header (" + e.rejection().detail() + "). The blocks before it were imported.");
+            throw new MaintenanceException("The file is damaged: " + name + " has no valid header ("
+                    + e.rejection().detail() + "). The blocks before it were imported.");
         }
         BlockHash hash = header.hash();
         if (header.height() != height || (height == lastHeight && !hash.equals(lastHash))) {
-            throw new MaintenanceException("The file is damaged: expected " + name + ", found block " + header.height() + " (" + hash + "). The blocks before it were imported.");
+            throw new MaintenanceException("The file is damaged: expected " + name + ", found block " + header.height()
+                    + " (" + hash + "). The blocks before it were imported.");
         }
         return new RawBlock(header, hash, bytes);
     }
@@ -111,7 +115,9 @@ final class ChainFileReader {
         byte[] computed = digest.digest();
         byte[] stored = read(ChainFile.CHECKSUM_BYTES, "its checksum");
         if (!Arrays.equals(computed, stored)) {
-            throw new MaintenanceException("The file is damaged: its checksum is wrong. Each imported block was validated, so the " + "imported part of the chain is correct.");
+            throw new MaintenanceException(
+                    "The file is damaged: its checksum is wrong. Each imported block was validated, so the "
+                            + "imported part of the chain is correct.");
         }
         try {
             if (in.read() >= 0) {
@@ -126,7 +132,8 @@ final class ChainFileReader {
         try {
             byte[] bytes = in.readNBytes(length);
             if (bytes.length < length) {
-                throw new MaintenanceException("The file is truncated in the middle of " + name + ". The blocks before it were imported; import a complete file to continue.");
+                throw new MaintenanceException("The file is truncated in the middle of " + name
+                        + ". The blocks before it were imported; import a complete file to continue.");
             }
             digest.update(bytes);
             return bytes;

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the blocks of a chain file in, each judged as if a peer had sent it: work, signatures, every rule. What is here
- * already is passed over, so that an import which was interrupted goes on where it was.
+ * Imports the blocks of a chain file. Each is fully validated, including work and signatures, as if a peer had sent it.
+ * Stored blocks are skipped, so an interrupted import can be resumed.
  */
 public final class ChainImport {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -60,7 +60,8 @@ public final class ChainImport {
         } catch (IOException e) {
             throw new MaintenanceException("The file " + file + " cannot be read: " + e);
         }
-        progress.say("Imported " + taken + " blocks; " + passedOver + " were already stored. The chain ends in block " + chain.head().height() + " (" + chain.head().hash() + ").");
+        progress.say("Imported " + taken + " blocks; " + passedOver + " were already stored. The chain ends in block "
+                + chain.head().height() + " (" + chain.head().hash() + ").");
     }
 
     void run(InputStream in) {
@@ -130,7 +131,8 @@ public final class ChainImport {
     }
 
     private static MaintenanceException refused(long height, BlockHash hash, String why) {
-        return new MaintenanceException("Block " + height + " (" + hash + ") of the file is invalid: " + why + ". The blocks before it were imported.");
+        return new MaintenanceException("Block " + height + " (" + hash + ") of the file is invalid: " + why
+                + ". The blocks before it were imported.");
     }
 
     private void requireAtLeast(ChainFileReader file) {

@@ -1,6 +1,6 @@
 package dev.rensa.node.maintenance;
 
-/** A maintenance command cannot do what it was asked to; the message is the sentence that its operator reads. */
+/** A maintenance command failed. The message is shown to the operator. */
 public final class MaintenanceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares things on all cores and hands them on in their order: while one block is applied, the next ones are decoded and
+ * Prepares items on all cores and delivers them in order. While one block is applied, the next ones are decoded and
  * their signatures checked.
  */
 final class OrderedPipeline {

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a long piece of work has come: percent, rate, time left. On a terminal one line that is drawn again and again,
- * elsewhere a line every ten seconds. For one thread.
+ * Shows the percentage, rate and remaining time of a long task. It redraws one line on a terminal, and otherwise prints
+ * a line every ten seconds. Not thread-safe.
  */
 public final class ProgressBar implements AuditProgress {
     private static final int WIDTH = 30;

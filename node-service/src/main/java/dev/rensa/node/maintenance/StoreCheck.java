@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a whole store: its files, its header tree, and everything that its canonical blocks lead to. */
+/** Checks a whole store: its files, its header tree, and all data derived from its canonical blocks. */
 public final class StoreCheck {
     private final Genesis genesis;
     private final boolean signatures;
@@ -63,16 +63,23 @@ public final class StoreCheck {
     private void check(RocksStorage storage, RocksStorage rebuilt) {
         if (ChainAudit.isJoining(storage)) {
             throw new MaintenanceException(
-                    "This node is still joining from a snapshot: its accounts are incomplete. Start it, let" + " it finish, stop it and verify again.");
+                    "This node is still joining from a snapshot: its accounts are incomplete. Start it, let"
+                            + " it finish, stop it and verify again.");
         }
         progress.say("Verifying the checksums of all files …");
         storage.checkFiles();
         ChainAudit audit = new ChainAudit(genesis, storage, rebuilt, progress, consensus);
         long headers = audit.checkHeaders();
         long begin = audit.begin()
-                .orElseThrow(() -> new MaintenanceException("This node joined from a snapshot at block " + audit.baseHeight() + ", and has no header yet that commits to accounts which can still be restored. Verify " + "again some checkpoints later, with rensa.max-reorg-depth at least twice the checkpoint" + " interval of " + genesis.checkpointInterval() + " blocks."));
+                .orElseThrow(
+                        () -> new MaintenanceException("This node joined from a snapshot at block " + audit.baseHeight()
+                                + ", and has no header yet that commits to accounts which can still be restored. Verify "
+                                + "again some checkpoints later, with rensa.max-reorg-depth at least twice the checkpoint"
+                                + " interval of " + genesis.checkpointInterval() + " blocks."));
         if (begin > 0) {
-            progress.say("This node joined from a snapshot at block " + audit.baseHeight() + ". The accounts after block " + begin + " match the state root in a header. All later blocks are replayed on them.");
+            progress.say(
+                    "This node joined from a snapshot at block " + audit.baseHeight() + ". The accounts after block "
+                            + begin + " match the state root in a header. All later blocks are replayed on them.");
         }
         read = audit.baseHeight();
         BlockHash network = genesis.networkHash();
@@ -81,7 +88,9 @@ public final class StoreCheck {
             transactions += block.transactions().size();
         });
         long accounts = audit.compare();
-        progress.say("The store is consistent: " + headers + " headers, " + audit.headHeight() + " blocks on the canonical chain with " + transactions + " transactions, " + accounts + " accounts; signatures " + (signatures ? "checked." : "not checked (--signatures checks them too)."));
+        progress.say("The store is consistent: " + headers + " headers, " + audit.headHeight()
+                + " blocks on the canonical chain with " + transactions + " transactions, " + accounts
+                + " accounts; signatures " + (signatures ? "checked." : "not checked (--signatures checks them too)."));
     }
 
     /** The next height to read. A block weighs what it may weigh at most, as it is not known before it is read. */

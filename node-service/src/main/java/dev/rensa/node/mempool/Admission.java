@@ -2,7 +2,7 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.verdict.Rejection;
 
-/** What the mempool says to a transaction that is offered. */
+/** The result of offering a transaction to the mempool. */
 public sealed interface Admission {
 
     /** Taken, and minable now. */

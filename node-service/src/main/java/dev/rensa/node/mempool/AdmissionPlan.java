@@ -4,7 +4,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What admitting an offered transaction would do, worked out before anything is done. */
+/** The effects of admitting a transaction, computed before anything changes. */
 sealed interface AdmissionPlan {
 
     record Refuse(Rejection rejection) implements AdmissionPlan {}

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Judges offers against rules, senders and limits, and changes nothing. */
+/** Checks offered transactions against the rules, the sender's state and the limits. It changes nothing. */
 final class AdmissionPlanner {
 
     private final ChainView chain;
@@ -98,6 +98,7 @@ final class AdmissionPlanner {
 
     private static Rejection alreadyKnown(Transaction transaction) {
         return new Rejection(
-                RejectionReason.ALREADY_KNOWN, "transaction " + transaction.id() + " is already in the mempool or mined");
+                RejectionReason.ALREADY_KNOWN,
+                "transaction " + transaction.id() + " is already in the mempool or mined");
     }
 }

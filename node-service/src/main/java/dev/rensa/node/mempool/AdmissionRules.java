@@ -10,7 +10,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Rules that need the sender's account at most, and the sentences of all refusals. Safe for any thread. */
+/** The admission rules that need at most the sender's account, and all rejection messages. Thread-safe. */
 final class AdmissionRules {
 
     private final ChainView chain;
@@ -63,7 +63,9 @@ final class AdmissionRules {
         if (transaction.nonce() - next > limits.maxNonceGap()) {
             return reject(
                     RejectionReason.NONCE_TOO_FAR_AHEAD,
-                    "nonce " + transaction.nonce() + " is " + (transaction.nonce() - next) + " beyond the account's next nonce " + next + "; rensa.mempool.max-nonce-gap is " + limits.maxNonceGap() + ": send the earlier nonces first");
+                    "nonce " + transaction.nonce() + " is " + (transaction.nonce() - next)
+                            + " beyond the account's next nonce " + next + "; rensa.mempool.max-nonce-gap is "
+                            + limits.maxNonceGap() + ": send the earlier nonces first");
         }
         return Optional.empty();
     }
@@ -96,19 +98,23 @@ final class AdmissionRules {
         }
         return reject(
                 RejectionReason.REPLACEMENT_FEE_TOO_LOW,
-                "nonce " + offered.nonce() + " is used by transaction " + present.id() + " with a fee of " + present.fee() + "; replacing it needs a fee of at least " + needed + " mon");
+                "nonce " + offered.nonce() + " is used by transaction " + present.id() + " with a fee of "
+                        + present.fee() + "; replacing it needs a fee of at least " + needed + " mon");
     }
 
     Rejection senderLimit() {
         return new Rejection(
                 RejectionReason.SENDER_LIMIT,
-                "this sender has too many waiting transactions: rensa.mempool.max-per-sender is " + limits.maxPerSender() + ". Send it again once some of them are mined");
+                "this sender has too many waiting transactions: rensa.mempool.max-per-sender is "
+                        + limits.maxPerSender() + ". Send it again once some of them are mined");
     }
 
     Rejection full(long neededFee) {
         return new Rejection(
                 RejectionReason.MEMPOOL_FULL,
-                "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes() + ". A transaction of this size needs a fee of at least " + neededFee + " mon; GET /fees shows current fees");
+                "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes()
+                        + ". A transaction of this size needs a fee of at least " + neededFee
+                        + " mon; GET /fees shows current fees");
     }
 
     private static Optional<Rejection> reject(RejectionReason reason, String detail) {

@@ -1,12 +1,12 @@
 package dev.rensa.node.mempool;
 
 /**
- * Where a pending transaction stands among those that are mined before it, by the fees that wait now. One that pays well
- * stands no better than the worst of its sender's earlier ones, which must be mined first.
+ * The position of a pending transaction in the current mining order. It cannot rank higher than the cheapest earlier
+ * transaction of its sender, which must be mined first.
  *
  * @param ahead transactions before it
  * @param bytesAhead their bytes
- * @param blocks in which block it comes at the present load, 1 for the next one
+ * @param blocks the expected block at the current load, 1 for the next one
  * @param orMore whether there are more before it than were counted
  */
 public record BlockQueue(int ahead, long bytesAhead, long blocks, boolean orMore) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom an offered transaction pushes out, worked out before anybody leaves: an offer that is refused in the end changes
- * nothing. The sender of the cheapest transaction gives its highest nonces first, whatever they pay themselves, for
- * they cannot be mined before the cheap one. As sizes differ by a factor of three at most, victims are few.
+ * The transactions that an offer would evict. The plan is computed first, so a rejected offer changes nothing. The
+ * sender of the cheapest transaction loses its highest nonces first, regardless of their fees, because they cannot be
+ * mined before the cheap one. Sizes differ by at most a factor of three, so only a few are evicted.
  */
 final class EvictionPlan {
 

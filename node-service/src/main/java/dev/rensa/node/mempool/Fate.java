@@ -5,10 +5,10 @@ import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
 
 /**
- * What became of a transaction that does not wait here and is not mined.
+ * The outcome of a transaction that is neither in the mempool nor mined.
  *
- * @param cause why it left or was not taken
- * @param waited whether it had been taken before
+ * @param cause why it left or was rejected
+ * @param waited whether it had been accepted before
  * @param timeMillis when, milliseconds since 1970-01-01 UTC
  * @param replacedBy the transaction that took its nonce
  */

@@ -3,12 +3,12 @@ package dev.rensa.node.mempool;
 import dev.rensa.protocol.money.Amount;
 
 /**
- * What a transaction should pay to be mined within some blocks.
+ * The fee that a transaction needs to be mined within some blocks.
  *
  * @param blocks counted from the next one
  * @param feePerKib mon per 1,024 bytes; 0 when the genesis' minimum is enough
  * @param transferFee the fee of a transfer without a memo, the smallest transaction
- * @param basis what asks for it
+ * @param basis the reason for this fee
  */
 public record FeeEstimate(int blocks, long feePerKib, Amount transferFee, Basis basis) {
 

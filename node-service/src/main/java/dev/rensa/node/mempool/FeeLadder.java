@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Estimates fees: a transaction is mined within n blocks if it pays more than what waits at n blocks' bytes in the order
- * of fees, and more than what n full blocks of late asked for. What arrives later is not foreseen. From any thread.
+ * Estimates fees. To be mined within n blocks, a transaction must outbid the one that is n blocks deep in the fee
+ * order, and pay more than n recent full blocks required. Future arrivals are not predicted. Thread-safe.
  */
 final class FeeLadder {
 

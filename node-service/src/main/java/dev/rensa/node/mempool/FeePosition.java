@@ -1,8 +1,7 @@
 package dev.rensa.node.mempool;
 
 /**
- * A place in the order in which transactions are mined and shown: highest fee a byte first, the older first among
- * equals.
+ * A position in the order in which transactions are mined and listed: highest fee per byte first, then oldest first.
  */
 class FeePosition implements Comparable<FeePosition> {
 

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A step of the chain as the mempool looks at it.
+ * A chain change from the mempool's point of view.
  *
  * @param accounts whose balance or nonce may have changed
  * @param connected transactions that were mined
- * @param abandoned transactions of blocks that left, in the order in which they once were applied
+ * @param abandoned transactions of abandoned blocks, in their original order
  */
 record FollowedChange(Set<PublicKey> accounts, Set<TransactionId> connected, List<Transaction> abandoned) {
 

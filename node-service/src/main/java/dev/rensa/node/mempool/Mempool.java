@@ -18,11 +18,11 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Predicate;
 
 /**
- * Transactions that wait to be mined: per sender in order of nonce, <i>pending</i> ones that can be mined now apart from
- * <i>queued</i> ones that wait for a nonce or for funds. Bounded in bytes, a sender, in nonces ahead and in time; what is
- * refused is told which limit it met.
+ * Transactions that wait to be mined, ordered by nonce for each sender. <i>Pending</i> ones can be mined now.
+ * <i>Queued</i> ones wait for a nonce or for funds. There are limits on total bytes, transactions per sender, nonce gap
+ * and age. A rejection names the limit that was reached.
  *
- * <p>The writer thread alone changes it and selects from it; methods that say so may be called from any thread.
+ * <p>Only the writer thread changes the mempool and selects from it. Methods that say so may be called from any thread.
  */
 public final class Mempool {
 
@@ -146,7 +146,8 @@ public final class Mempool {
             evict(
                     expired,
                     RejectionReason.EXPIRED,
-                    "it was valid until height " + expired.transaction().validUntil() + " and was not mined in time: sign it again with a later height");
+                    "it was valid until height " + expired.transaction().validUntil()
+                            + " and was not mined in time: sign it again with a later height");
         }
     }
 
@@ -273,12 +274,16 @@ public final class Mempool {
                 evict(
                         victim,
                         RejectionReason.SENDER_LIMIT,
-                        "it was evicted for a transaction with an earlier nonce: rensa.mempool.max-per-sender is " + limits.maxPerSender() + ". Send it again once some of this sender's transactions are mined");
+                        "it was evicted for a transaction with an earlier nonce: rensa.mempool.max-per-sender is "
+                                + limits.maxPerSender()
+                                + ". Send it again once some of this sender's transactions are mined");
             } else {
                 evict(
                         victim,
                         RejectionReason.MEMPOOL_FULL,
-                        "it was evicted for transactions with higher fees: rensa.mempool.max-bytes is " + limits.maxBytes() + ". Send it again later or with a higher fee; GET /fees shows current fees");
+                        "it was evicted for transactions with higher fees: rensa.mempool.max-bytes is "
+                                + limits.maxBytes()
+                                + ". Send it again later or with a higher fee; GET /fees shows current fees");
             }
         }
         SenderQueue queue = plan.queue();
@@ -305,7 +310,9 @@ public final class Mempool {
                 new Fate(
                         new Rejection(
                                 RejectionReason.REPLACED,
-                                "it was replaced by transaction " + by.id() + ", which has the same sender, the same nonce " + by.nonce() + " and a higher fee"),
+                                "it was replaced by transaction " + by.id()
+                                        + ", which has the same sender, the same nonce " + by.nonce()
+                                        + " and a higher fee"),
                         true,
                         nowMillis,
                         Optional.of(by.id())));
@@ -335,7 +342,8 @@ public final class Mempool {
                         transaction,
                         new Rejection(
                                 RejectionReason.NONCE_TOO_LOW,
-                                "another transaction of the same sender with nonce " + transaction.nonce() + " was mined, so this one can never be mined"));
+                                "another transaction of the same sender with nonce " + transaction.nonce()
+                                        + " was mined, so this one can never be mined"));
             }
         }
         settle(queue);

@@ -1,7 +1,7 @@
 package dev.rensa.node.mempool;
 
 /**
- * Bounds of the mempool, all of them settings.
+ * The configurable limits of the mempool.
  *
  * @param maxBytes sum of the sizes of all transactions
  * @param maxPerSender transactions of one sender, pending and queued

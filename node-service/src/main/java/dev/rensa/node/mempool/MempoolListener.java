@@ -3,7 +3,7 @@ package dev.rensa.node.mempool;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 
-/** Hears what happens in the mempool, on the writer thread. It must not call back into the mempool. */
+/** Receives mempool events on the writer thread. It must not call back into the mempool. */
 public interface MempoolListener {
 
     /**

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentMap;
 
-/** Lists what waits, in pages. From any thread; what changes meanwhile may show or not, and nothing shows twice. */
+/**
+ * Lists the mempool in pages, from any thread. Concurrent changes may or may not be visible, but no transaction appears
+ * twice.
+ */
 final class MempoolPages {
 
     /** A filter that few pass must not make one request walk over everything: the page then ends early. */

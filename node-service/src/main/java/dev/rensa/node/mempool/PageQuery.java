@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Which of those that wait are wanted, and in which order.
+ * The filter and order of a mempool page.
  *
- * @param order a sender's own come by nonce, whatever is asked for
- * @param sender of one sender alone
- * @param pending true for what is minable now, false for what is queued, empty for both
- * @param after the last one of the page before
- * @param limit most transactions of the page
+ * @param order ignored with a sender, whose transactions are ordered by nonce
+ * @param sender restricts the page to one sender
+ * @param pending true for pending transactions, false for queued ones, empty for both
+ * @param after the last entry of the previous page
+ * @param limit maximum number of transactions in the page
  */
 public record PageQuery(
         Order order, Optional<PublicKey> sender, Optional<Boolean> pending, Optional<Cursor> after, int limit) {

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ways to find a transaction in the mempool other than by sender. Changed by the writer thread; {@link #find},
- * {@link #byFee} and {@link #byAge} may be read from any, where walking them while they change shows some of the changes.
+ * The mempool's indexes other than by sender. Changed by the writer thread; {@link #find}, {@link #byFee} and
+ * {@link #byAge} may be read from any thread. Iteration is weakly consistent.
  */
 final class PoolIndex {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A page of what waits.
+ * A page of the mempool.
  *
  * @param next where the next page begins; empty on the last one
  */

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A transaction in the mempool, with its place in the order of fees: the last one is the first to leave when room is
- * wanted. Readable from any thread.
+ * A transaction in the mempool, with its position in the fee order. The last one is evicted first. Readable from any
+ * thread.
  */
 public final class PooledTransaction extends FeePosition {
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What the newest blocks asked of those who wanted into them. The writer thread follows the chain, any thread reads. */
+/** The fees that were needed to get into the newest blocks. The writer thread follows the chain, any thread reads. */
 final class RecentBlocks {
 
     /** The longest wait that is estimated. */

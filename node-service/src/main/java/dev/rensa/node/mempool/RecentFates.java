@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of transactions lately. What was refused has a memory of its own: refusals cost nothing, so whoever sends many
- * would otherwise wipe out what others want to know. The writer thread adds, any thread reads.
+ * The outcomes of recent transactions. Rejections are stored separately. They cost the sender nothing, so a flood of
+ * them could otherwise displace the other outcomes. The writer thread adds, any thread reads.
  */
 final class RecentFates {
 

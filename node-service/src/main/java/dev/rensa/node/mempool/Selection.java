@@ -8,11 +8,11 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses what goes into a block: at each step the dearest of the transactions that are next of their senders.
+ * Selects the transactions of a block. Each step takes the highest-paying transaction that is next for its sender.
  *
- * <p>It walks the mempool in order of fee. A transaction whose predecessor was not taken yet is passed over; once the
- * predecessor is taken it is dearer than all that is still ahead of the walk, so it comes from a heap of such latecomers,
- * which is asked first. The cost grows with what is taken and passed over, not with the size of the mempool.
+ * <p>The selection walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once
+ * the predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
+ * checked first. The cost depends on the selected and skipped transactions, not on the size of the mempool.
  */
 final class Selection {
 

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of one sender by nonce. Those from the account's next nonce up to {@link #pendingEnd} are pending:
- * contiguous, and together covered by the balance. Sums are kept, not computed anew, so that a sender with thousands
- * waiting costs no more a step than one with a few.
+ * contiguous, and together covered by the balance. Sums are updated incrementally, so the cost of a step does not
+ * depend on the length of the queue.
  *
- * <p>Owned by the writer thread; {@link #view}, {@link #get} and {@link #from} may be read from any.
+ * <p>Owned by the writer thread; {@link #view}, {@link #get} and {@link #from} may be read from any thread.
  */
 final class SenderQueue {
 

@@ -4,10 +4,10 @@ import dev.rensa.node.chain.Account;
 import dev.rensa.protocol.money.Amount;
 
 /**
- * What waits of one sender.
+ * A summary of one sender's waiting transactions.
  *
  * @param account the sender at the chain's head
- * @param pendingBalance what is left of the balance behind everything pending
+ * @param pendingBalance the balance after all pending transactions
  * @param pendingNextNonce the lowest nonce that is not pending
  * @param transactions pending and queued
  */

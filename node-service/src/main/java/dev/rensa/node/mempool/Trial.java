@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would become of a transaction if it were offered.
+ * The result of a dry run.
  *
  * @param admission the answer it would get
  * @param replaces the transaction whose nonce it would take

@@ -4,7 +4,7 @@ import dev.rensa.node.chain.HeaderTemplate;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.protocol.crypto.PublicKey;
 
-/** Puts the next block together. */
+/** Assembles the next block. */
 public final class BlockAssembler {
 
     private BlockAssembler() {}

@@ -9,10 +9,9 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
 /**
- * What a block is made of, before its transactions are hashed: choosing them belongs to the writer thread, the hashing to
- * whoever mines.
+ * The content of a block before its transactions are hashed. The writer thread selects them, and the miner hashes them.
  *
- * @param template what the chain asks of the header
+ * @param template the required header fields
  * @param transactions in the order in which they are applied
  * @param maxBlockBytes most bytes of transactions, from the genesis
  * @param miner the account that receives subsidy and fees

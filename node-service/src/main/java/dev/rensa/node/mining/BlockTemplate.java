@@ -6,7 +6,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
 /**
- * A block that lacks work alone.
+ * A block that lacks only its proof of work.
  *
  * @param block with nonce 0
  * @param full whether not even the smallest transaction fits in any more

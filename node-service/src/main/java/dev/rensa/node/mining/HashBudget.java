@@ -1,8 +1,8 @@
 package dev.rensa.node.mining;
 
 /**
- * A cap on hashes a second, as arithmetic over times that are given. What was not used within {@link #MAX_SAVED_NANOS} is
- * lost: a miner that stood still must not make up for it in a burst.
+ * Limits the hash rate, using times that are passed in. Unused budget expires after {@link #MAX_SAVED_NANOS}, so a
+ * paused miner cannot catch up in a burst.
  *
  * <p>Not thread-safe: the miner owns it.
  */
@@ -27,8 +27,8 @@ public final class HashBudget {
      */
     public HashBudget(long hashesPerSecond, long nowNanos) {
         if (hashesPerSecond < 1 || hashesPerSecond > MAX_HASHES_PER_SECOND) {
-            throw new IllegalArgumentException(
-                    "a hash cap must be between 1 and " + MAX_HASHES_PER_SECOND + " per second, not " + hashesPerSecond);
+            throw new IllegalArgumentException("a hash cap must be between 1 and " + MAX_HASHES_PER_SECOND
+                    + " per second, not " + hashesPerSecond);
         }
         this.hashesPerSecond = hashesPerSecond;
         this.paidUntilNanos = nowNanos;

@@ -3,7 +3,7 @@ package dev.rensa.node.mining;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Whether the miner searches on its own, and until when it rests if not. Safe for use by several threads. */
+/** Whether the miner runs automatically, and otherwise until when it is paused. Thread-safe. */
 public final class MinerSwitch {
 
     private boolean on;

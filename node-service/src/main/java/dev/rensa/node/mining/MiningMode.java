@@ -2,7 +2,7 @@ package dev.rensa.node.mining;
 
 import java.util.Locale;
 
-/** When a node looks for blocks. */
+/** When a node mines. */
 public enum MiningMode {
     /** Always, with or without transactions. */
     CONTINUOUS,

@@ -7,7 +7,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** The bytes of addresses: a u16 length, a host, a u16 port. */
+/** Encodes addresses: a u16 length, a host, a u16 port. */
 final class AddressCodec {
 
     static final int MIN_BYTES = 2 + 1 + 2;

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Who probably sits behind an address: neighbours in a network share a group, because getting many addresses in one network
- * is cheap and getting some in many networks is not. Public IPv4 addresses are grouped by /16, IPv6 by /32; private ones by
- * /24 and /64, so that the parts of one company's network count as several.
+ * Groups addresses by their probable owner. Addresses in the same network share a group, because getting many addresses
+ * in one network is cheap and getting some in many networks is not. Public IPv4 addresses are grouped by /16, IPv6 by
+ * /32; private ones by /24 and /64, so that the parts of one company's network count as several.
  */
 public final class AddressGroups {
 

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Answers peers' questions, each peer's one after another and away from the writer thread. Every question gets its answer:
- * peers count on that. No answer is made before the peer has nearly taken the last one, and none is kept that the link
- * refused: it is made again, so that who takes nothing costs no memory. Its methods belong to the writer thread.
+ * Serves the requests of each peer in order, off the writer thread. Peers rely on a response to every request. A
+ * response is built only when the peer has almost read the previous one. If the link refuses it, it is discarded and
+ * built again later, so a peer that does not read costs no memory. Its methods belong to the writer thread.
  */
 public final class AnswersInOrder {
 

@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Who is refused for a while: node keys that proved themselves and misbehaved. A key that was merely claimed is never banned,
- * else anybody could have another node banned. Remote addresses that keep sending bad handshakes are let in now and then
- * only, since others may share them; a loopback address, which every process of this machine shares, always.
+ * Temporary bans of authenticated node keys that misbehaved. An unproven key is never banned, because an attacker could
+ * then get another node banned. Addresses that keep sending bad handshakes are only throttled, because other nodes may
+ * share them. Loopback addresses are never throttled, because all local processes share them.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class BanList {
 

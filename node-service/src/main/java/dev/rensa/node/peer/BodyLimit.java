@@ -3,10 +3,10 @@ package dev.rensa.node.peer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * How long the body of a message may be.
+ * The size limit of a message body.
  *
- * @param maximum most bytes on any network
- * @param onNetwork most bytes on a network whose blocks have at most so many bytes of transactions
+ * @param maximum the limit in bytes on any network
+ * @param onNetwork the limit in bytes, given the network's maximum transaction bytes per block
  */
 record BodyLimit(int maximum, IntUnaryOperator onNetwork) {
 

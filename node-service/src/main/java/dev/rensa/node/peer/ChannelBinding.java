@@ -5,7 +5,7 @@ import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/** What is unique to a TLS session and known to its two ends alone: the exporter of RFC 9266. */
+/** A value that is unique to a TLS session and known only to its two ends: the exporter of RFC 9266. */
 final class ChannelBinding {
 
     /** Without TLS there is nothing to bind to. */
@@ -24,6 +24,7 @@ final class ChannelBinding {
         if (session instanceof ExtendedSSLSession exporting) {
             return exporting.exportKeyingMaterialData(LABEL, new byte[0], Hash.LENGTH);
         }
-        throw new SSLException("this Java runtime cannot export TLS keys, which are needed to bind proofs to the connection");
+        throw new SSLException(
+                "this Java runtime cannot export TLS keys, which are needed to bind proofs to the connection");
     }
 }

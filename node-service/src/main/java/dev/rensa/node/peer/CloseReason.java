@@ -5,7 +5,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a connection is ending, and why: our reason before the peer's. Safe for use by several threads. */
+/** Records whether a connection is closing, and why. The local reason takes precedence over the peer's. Thread-safe. */
 final class CloseReason {
 
     private final AtomicBoolean begun = new AtomicBoolean();

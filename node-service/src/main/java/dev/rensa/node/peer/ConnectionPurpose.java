@@ -1,6 +1,6 @@
 package dev.rensa.node.peer;
 
-/** How a connection came to be, and what for. */
+/** The direction and purpose of a connection. */
 enum ConnectionPurpose {
     ACCEPTED,
     DIALED,

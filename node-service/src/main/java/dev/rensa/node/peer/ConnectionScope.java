@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** What all connections of a node share. */
+/** The state that all connections of a node share. */
 record ConnectionScope(
         Vertx vertx,
         PeerTransportConfig config,

@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
 
-/** How a dial ended. */
+/** The result of a dial. */
 public sealed interface DialOutcome {
 
     /** The handshake succeeded; {@link PeerEvents#connected} has been or is about to be told. */

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block's body as it travels and is stored: a u31 count and the transactions. Nobody has looked into it yet, so its form
- * may be wrong: it is read where its signatures are checked, on all cores.
+ * A block body in its wire and storage form: a u31 count and the transactions. It is not validated and may be
+ * malformed. The threads that check its signatures decode it.
  */
 public final class EncodedBody {
 

@@ -3,9 +3,9 @@ package dev.rensa.node.peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a type of message has to do with other messages, and what it costs its receiver.
+ * The role of a message type in a request-response exchange, and its cost for the receiver.
  *
- * @param question the type that it answers; null if it comes unasked
+ * @param question the request type that it answers; null for unsolicited messages
  */
 record Exchange(Kind kind, WorkCost cost, @Nullable FrameType question) {
 

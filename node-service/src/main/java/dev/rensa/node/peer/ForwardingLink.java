@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.OptionalLong;
 
-/** A link that does everything as another one, for classes that change a part of it. */
+/** A link that delegates to another link. Subclasses override a part of its behaviour. */
 public abstract class ForwardingLink implements PeerLink {
 
     /** The link that does the work. */

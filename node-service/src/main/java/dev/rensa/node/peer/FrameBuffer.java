@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream of bytes into payloads: {@code u32 length | payload}, where the payload's first byte is its type. A length
- * beyond its type's limit is refused as soon as it can be read, and memory is taken as bytes arrive, never on the strength
- * of a declared length.
+ * Splits a stream of bytes into payloads: {@code u32 length | payload}, where the payload's first byte is its type. A
+ * length beyond its type's limit is refused as soon as it can be read, and memory is allocated as bytes arrive, never
+ * based on a declared length.
  *
  * <p>Not thread-safe: it belongs to its connection's event loop.
  */
@@ -127,7 +127,8 @@ final class FrameBuffer {
     private void checkType() {
         FrameType type = headType();
         if (handshakeOnly && !type.isHandshake() && type != FrameType.GOODBYE) {
-            throw new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " arrived before the handshake ended");
+            throw new MalformedException(
+                    RejectionReason.UNEXPECTED_MESSAGE, type + " arrived before the handshake ended");
         }
         type.requireLength(declaredLength);
     }

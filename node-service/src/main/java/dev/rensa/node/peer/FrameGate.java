@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.codec.MalformedException;
 
-/** Asked at the head of every frame, before memory is taken for the rest of it. */
+/** Decides after each frame header whether to read the frame, before memory is allocated for it. */
 @FunctionalInterface
 interface FrameGate {
 

@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.codec.ByteWriter;
 
-/** Puts the length before a payload; {@link FrameBuffer} takes it off again. */
+/** Prefixes a payload with its length. {@link FrameBuffer} removes the prefix. */
 final class Frames {
 
     private Frames() {}

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of a handshake, as a machine that takes payloads and answers payloads:
+ * One side of a handshake, as a state machine that consumes and produces payloads:
  *
  * <pre>
  * dialer                    listener
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *          ◀───────────────── WELCOME or GOODBYE
  * </pre>
  *
- * <p>The listener answers a greeting of another network with its own before it refuses, so that both logs can show both
- * hashes. The listener alone decides with knowledge of both proofs; the dialer is connected when welcomed.
+ * <p>The listener answers a hello from another network with its own before it refuses, so that both logs can show both
+ * hashes. Only the listener decides with both proofs at hand. The dialer is connected when it receives WELCOME.
  */
 final class Handshake {
 
@@ -201,6 +201,7 @@ final class Handshake {
     }
 
     private static MalformedException unexpected(FrameType type) {
-        return new MalformedException(RejectionReason.UNEXPECTED_MESSAGE, type + " arrived out of order in the handshake");
+        return new MalformedException(
+                RejectionReason.UNEXPECTED_MESSAGE, type + " arrived out of order in the handshake");
     }
 }

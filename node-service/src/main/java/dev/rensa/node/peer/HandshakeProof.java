@@ -5,11 +5,12 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
 
 /**
- * The signature with which a node proves that it holds its node key. It covers both greetings whole, and with them both
- * challenges (no replay), the network, both node keys, and beyond them the signer's role (no reflection to its maker). On
- * TLS it covers the session's exported key as well (RFC 9266), so that nobody in the middle can pass proofs on from one
- * session to another. Without TLS it binds keys and not the connection: somebody in the middle who passes greetings and
- * proofs on unchanged can read and alter what follows.
+ * The signature with which a node proves that it holds its node key. It covers both hellos, including the challenges
+ * (against replay), the network and both node keys. It also covers the signer's role (against reflection).
+ *
+ * <p>With TLS it covers the session's exported key too (RFC 9266), so a man in the middle cannot forward proofs between
+ * sessions. Without TLS it authenticates the keys but not the connection: a man in the middle can forward the handshake
+ * unchanged and then read and alter the traffic.
  */
 final class HandshakeProof {
 

@@ -6,8 +6,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * Pings of one connection: when to send one, which to answer, what the last round trip took, what time it is at the peer's, and
- * whether it still lives. Belongs to the connection's event loop; only the latency and the peer's time may be read elsewhere.
+ * Handles the pings of one connection. It decides when to send and answer them, measures the latency and the peer's
+ * clock, and detects a dead peer. Belongs to the connection's event loop; only the latency and the peer's time may be
+ * read elsewhere.
  */
 final class Heartbeat {
 

@@ -13,15 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What each side says of itself before anything else. Magic and version come first and never move, so that any two
- * versions can tell each other why they part.
+ * The first message of each side. Magic and version come first and never move, so that any two versions can tell each
+ * other why they disconnect.
  *
  * <pre>
  * u32 magic | u16 protocolVersion | 32 network | 32 nodeKey | 32 challenge | u16 listenPort | u16 n, n listenHost
  * | u16 n, n name | u16 n, n agent | u64 height | 32 tip | 32 work
  * </pre>
  *
- * @param network hash of block 0, or what {@link PeerGroup} makes of it
+ * @param network hash of block 0, or the value that {@link PeerGroup} derives from it
  * @param challenge 32 random bytes, fresh for every connection
  * @param listenPort 0 if it does not listen
  * @param listenHost where others reach it; empty: at the address that the connection comes from

@@ -13,11 +13,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Look-ups of names on threads of their own. The machine's resolver blocks for as long as the name servers are silent, which may
- * be a minute, so neither an event loop nor a thread that answers requests may wait for it. Whoever asks sets a limit of their own.
+ * Resolves host names on dedicated threads. The system resolver can block for a minute if the name servers do not
+ * respond, so event loops and request threads must not wait for it. Callers set their own timeouts.
  *
- * <p>Nothing is remembered, but those who ask for the same while a look-up is under way share its answer: a silent name server
- * takes one thread a name, however often the name is asked for. Idle threads end. Safe for use by several threads.
+ * <p>Results are not cached, but concurrent lookups of one name share a result. An unresponsive name server therefore
+ * blocks only one thread per name. Idle threads end. Thread-safe.
  */
 public final class HostLookups implements HostResolver {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** Finds the addresses of a host without keeping the caller waiting. */
+/** Resolves a host asynchronously. */
 public interface HostResolver {
 
     /** The IPv4 and IPv6 addresses of a name; an empty list or a failed stage if it has none. */

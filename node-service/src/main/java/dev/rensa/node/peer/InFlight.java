@@ -3,8 +3,8 @@ package dev.rensa.node.peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of one peer's messages is between its socket and the end of the writer's work on it. Reading pauses when this
- * is full and goes on when half of it is done. Safe for use by several threads.
+ * Counts the messages of one peer that were received but not yet processed by the writer. Reading pauses at the limit
+ * and resumes at half of it. Thread-safe.
  */
 final class InFlight {
 

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who gives way when all places for those who dial this node are taken and another comes. A newcomer gets a place only if
- * that spreads the places over more networks: somebody with many addresses in few networks cannot fill them, nor drive out
- * anybody by coming again and again. The quarter that is connected longest and the quarter that answers quickest never give
- * way: both are hard to earn for one who wants to surround a node.
+ * Chooses the inbound peer to evict when all inbound slots are in use. A new peer gets a slot only if that spreads the
+ * slots over more networks. An attacker with many addresses in few networks can thus neither fill the slots nor evict
+ * peers by reconnecting. The longest-connected quarter and the fastest quarter are never evicted, because both are hard
+ * to reach in an eclipse attack.
  */
 final class InboundEviction {
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one peer sends, from bytes to whole frames. Reading pauses while too much of this peer's is in flight, and before a
- * long frame while all peers together hold too much. Belongs to the connection's event loop.
+ * Assembles the bytes from one peer into frames. Reading pauses while too much data of this peer is in flight, and
+ * before a large frame while the shared budget is used up. Belongs to the connection's event loop.
  */
 final class InboundFrames implements FrameGate {
 

@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
 
-/** A node's own rule about whom it is linked to, beside those of the protocol. It blames nobody. */
+/** A local rule about which nodes may connect, in addition to the protocol's rules. It never penalises a peer. */
 @FunctionalInterface
 public interface LinkRule {
 

@@ -13,10 +13,11 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
 /**
- * Who is connected: one link a node key, a bounded number in all. It alone tells {@link PeerEvents} of links that come and
- * go, under its lock and in order, so that the writer never sees two links to one key.
+ * The connected peers, with one link per node key and a limit on the total. Only this class reports connects and
+ * disconnects to {@link PeerEvents}. It does so in order and under its lock, so the writer never sees two links to one
+ * key.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class LinkTable {
 
@@ -254,7 +255,8 @@ final class LinkTable {
     private Rejection tooMany() {
         return new Rejection(
                 RejectionReason.TOO_MANY_PEERS,
-                "the limit of " + limits.maxPeers() + " peers, at most " + limits.maxInbound() + " of them inbound, is reached");
+                "the limit of " + limits.maxPeers() + " peers, at most " + limits.maxInbound()
+                        + " of them inbound, is reached");
     }
 
     /** What a dialer says that has enough peers, or only wanted to know who is there. */

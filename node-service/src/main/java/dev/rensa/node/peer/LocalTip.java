@@ -3,5 +3,5 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 
-/** Our canonical tip, as a handshake tells it. */
+/** This node's canonical tip, as sent in the handshake. */
 public record LocalTip(long height, BlockHash hash, Work work) {}

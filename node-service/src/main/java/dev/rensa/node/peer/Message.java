@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What two nodes that have shaken hands say to each other. {@link MessageLimits} bounds every list. The transport deals with
+ * A message between two nodes after the handshake. {@link MessageLimits} bounds every list. The transport handles
  * {@link Ping}, {@link Pong} and {@link Goodbye} itself; {@link PeerEvents} never sees them.
  */
 public sealed interface Message {

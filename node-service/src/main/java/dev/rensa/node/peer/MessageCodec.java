@@ -8,7 +8,7 @@ import dev.rensa.protocol.codec.MalformedException;
  * A message as the payload of a frame: one byte for the type, then its canonical body (docs/protocol-peers.md).
  * {@link FrameType} lists the types and their codecs.
  *
- * <p>Safe for use by several threads: it keeps nothing.
+ * <p>Stateless and thread-safe.
  */
 public final class MessageCodec {
 

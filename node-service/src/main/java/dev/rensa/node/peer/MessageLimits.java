@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 
-/** How much may stand in a message. Part of the protocol: both sides must agree (docs/protocol-peers.md). */
+/** The size limits of messages. Part of the protocol: both sides must agree (docs/protocol-peers.md). */
 public final class MessageLimits {
 
     /** Most addresses in {@link Message.Peers}. */

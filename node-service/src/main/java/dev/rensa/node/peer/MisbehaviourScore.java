@@ -1,8 +1,8 @@
 package dev.rensa.node.peer;
 
 /**
- * A link's points of misbehaviour. They fade, one every ten seconds, so that rare slips over weeks do not add up to a ban.
- * Safe for use by several threads.
+ * The misbehaviour score of a link. It decays by one point every ten seconds, so rare errors over weeks do not add up
+ * to a ban. Thread-safe.
  */
 final class MisbehaviourScore {
 

@@ -23,8 +23,8 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /**
- * The key that makes a node the same node wherever it runs. It lies in the data directory, is readable by its owner alone,
- * and shows in no log: {@link #toString()} is the public key. Safe for use by several threads.
+ * The private key that identifies a node. It is stored in the data directory, is readable only by its owner, and is
+ * never logged: {@link #toString()} is the public key. Safe for use by several threads.
  */
 public final class NodeIdentity {
 
@@ -104,7 +104,8 @@ public final class NodeIdentity {
             }
             channel.force(true);
         } catch (FileAlreadyExistsException e) {
-            throw new IOException("another process is creating " + file + ": two nodes cannot share a data directory", e);
+            throw new IOException(
+                    "another process is creating " + file + ": two nodes cannot share a data directory", e);
         } finally {
             Arrays.fill(secret, (byte) 0);
             Arrays.fill(text, (byte) 0);

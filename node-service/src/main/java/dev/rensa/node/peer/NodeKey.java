@@ -2,7 +2,10 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.crypto.PublicKey;
 
-/** Identity of a node: the BIP-340 key it proves to hold in every handshake. Addresses come and go, this stays. */
+/**
+ * Identity of a node: the BIP-340 key it proves to hold in every handshake. It stays the same when the node's address
+ * changes.
+ */
 public record NodeKey(PublicKey key) implements Comparable<NodeKey> {
 
     @Override

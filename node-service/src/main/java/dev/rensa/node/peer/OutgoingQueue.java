@@ -7,8 +7,8 @@ import io.vertx.core.net.impl.NetSocketInternal;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What waits to be sent to one peer, bounded in bytes, alone and together with what waits for all others. Safe for use by
- * several threads; frames of one thread keep their order.
+ * The send queue of one peer. Its size is limited per peer and for all peers together. Thread-safe; frames of one
+ * thread keep their order.
  */
 final class OutgoingQueue {
 

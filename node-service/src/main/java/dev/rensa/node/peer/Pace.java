@@ -4,8 +4,8 @@ import dev.rensa.service.limit.MinimumPace;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a peer takes what waits for it fast enough while others wait to be answered. All memory for answers may lie in a few
- * queues that hardly move. Belongs to the connection's event loop.
+ * Checks that a peer reads fast enough while other peers wait for responses. A few slow queues could otherwise hold all
+ * response memory. Belongs to the connection's event loop.
  */
 final class Pace {
 

@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Where a node may listen. A host may be a name or a literal address; names are resolved again at every dial. Letters are
- * kept in lower case, so that one host has one spelling.
+ * An address at which a node may listen. A host may be a name or a literal address; names are resolved again at every
+ * dial. Letters are kept in lower case, so that one host has one spelling.
  *
- * @param host 1 to 253 characters: a name of labels of letters, digits, hyphens and underscores, or a literal IPv4 or IPv6
- *     address without brackets and zone
+ * @param host 1 to 253 characters: a name of labels of letters, digits, hyphens and underscores, or a literal IPv4 or
+ *     IPv6 address without brackets and zone
  * @param port 1 to 65,535
  */
 public record PeerAddress(String host, int port) {

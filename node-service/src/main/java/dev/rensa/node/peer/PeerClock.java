@@ -3,9 +3,10 @@ package dev.rensa.node.peer;
 import java.util.OptionalLong;
 
 /**
- * How far a peer's clock is from this node's. Each ping carries its sender's time in the token (P-20), which a peer that does
- * not know of it just returns. Of the last two pings the one counts that shows the later time: a delay on the way only ever
- * makes a clock look late. Belongs to the connection's event loop; {@link #aheadMillis} may be read elsewhere.
+ * The offset of a peer's clock from this node's. Each ping carries its sender's time in the token (P-20). A peer
+ * without this feature just echoes the token. Of the last two pings, the one that shows the later time is used, because
+ * network delay can only make a clock look late. Belongs to the connection's event loop; {@link #aheadMillis} may be
+ * read elsewhere.
  */
 final class PeerClock {
 

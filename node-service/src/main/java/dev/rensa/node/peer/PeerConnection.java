@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection, from its first byte to its last. Everything that comes in is cut into frames on the connection's
- * event loop, decoded in order on shared threads, and told to the writer. Mutable state belongs to the event loop unless
- * said otherwise; the methods of {@link PeerLink} may be called from any thread.
+ * One TCP connection. Incoming bytes are split into frames on the connection's event loop, decoded in order on shared
+ * threads, and delivered to the writer. Mutable state belongs to the event loop unless said otherwise; the methods of
+ * {@link PeerLink} may be called from any thread.
  */
 final class PeerConnection implements PeerLink {
 

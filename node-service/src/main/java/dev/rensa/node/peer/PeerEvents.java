@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.verdict.Rejection;
 
-/** What the connections tell the node's logic, always on the writer thread. */
+/** Events from the connections to the node's logic, always delivered on the writer thread. */
 public interface PeerEvents {
 
     /** A handshake succeeded. At most one link to a node key is connected at any time. */

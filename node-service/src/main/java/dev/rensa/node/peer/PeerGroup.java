@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Keeps networks apart that begin with the same block, such as two development networks on one machine. Nodes greet each
- * other with an identifier of their network; a group changes it, so that nodes connect only within their own group. It is
- * no secret and protects against accidents only.
+ * Separates networks that begin with the same block, such as two development networks on one machine. Nodes exchange an
+ * identifier of their network; a group changes it, so that nodes connect only within their own group. It is not secret
+ * and protects against accidents only.
  */
 public final class PeerGroup {
 

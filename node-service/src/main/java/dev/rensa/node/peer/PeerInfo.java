@@ -5,9 +5,9 @@ import dev.rensa.protocol.work.Work;
 import java.util.Optional;
 
 /**
- * What a peer said of itself in the handshake.
+ * The information that a peer sent in the handshake.
  *
- * @param name for people, at most 64 characters, printable ASCII
+ * @param name display name, at most 64 characters, printable ASCII
  * @param agent software and version, at most 64 characters, printable ASCII
  * @param listenAddress where others can reach it, if it listens
  * @param tip its canonical tip at the time

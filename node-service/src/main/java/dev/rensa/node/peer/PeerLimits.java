@@ -1,22 +1,23 @@
 package dev.rensa.node.peer;
 
 /**
- * Bounds of the transport. Not part of the protocol: each node may choose its own.
+ * Limits of the transport. Not part of the protocol: each node may choose its own.
  *
  * @param maxPeers connections in both directions together
- * @param maxOutbound how many of these this node dials itself; the others are free for those who dial it
- * @param maxPerAddress connections that others dialled from one remote address; loopback, which all processes of a machine
- *     share, is exempt
- * @param writeQueueBytes what may wait to be sent to one peer; must hold the largest frame
- * @param inFlightMessages received from one peer and not yet dealt with by the writer; reading pauses beyond
- * @param inFlightBytes the same in bytes of frames; one frame may pass it
- * @param receiveBytes frames of all peers together that are on their way or in flight; no further long one is read beyond
- * @param sendBytes what may wait to be sent to all peers together; questions wait beyond
- * @param workPerSecond units of work ({@link WorkCost}) that one peer may cause; what is beyond waits
- * @param connectTimeoutMillis for TCP, and as long again for resolving a name before
+ * @param maxOutbound how many of these this node dials itself; the others are free for inbound connections
+ * @param maxPerAddress inbound connections from one remote address; loopback, which all processes of a machine share,
+ *     is exempt
+ * @param writeQueueBytes size of one peer's send queue; must hold the largest frame
+ * @param inFlightMessages received from one peer and not yet processed by the writer; reading pauses at this limit
+ * @param inFlightBytes the same in bytes of frames; one frame may exceed it
+ * @param receiveBytes frames of all peers together that are arriving or in flight; no further large frame is read at
+ *     this limit
+ * @param sendBytes total size of all send queues; requests wait at this limit
+ * @param workPerSecond units of work ({@link WorkCost}) that one peer may cause; further messages wait
+ * @param connectTimeoutMillis for TCP, and separately for resolving the name
  * @param handshakeTimeoutMillis from the open connection to its admission
- * @param pingIntervalMillis between two pings of ours
- * @param silenceMillis without a byte from the peer, or without one taken by it, after which it counts as dead
+ * @param pingIntervalMillis between two outgoing pings
+ * @param silenceMillis time after which a peer that sends or reads nothing counts as dead
  * @param banMillis how long a misbehaving node key or remote address is refused
  */
 public record PeerLimits(

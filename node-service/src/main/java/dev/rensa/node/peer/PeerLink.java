@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.OptionalLong;
 
-/** One connection to a peer. The writer thread decides about it; whoever makes an answer may put it in. */
+/** One connection to a peer. The writer thread controls it, but any thread may send a response on it. */
 public interface PeerLink {
 
     PeerInfo info();

@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import java.util.OptionalDouble;
 
 /**
- * A connection as its numbers stand now.
+ * The current statistics of a connection.
  *
  * @param info what the peer said in the handshake
  * @param connectedSinceMillis since 1970-01-01 UTC

@@ -3,12 +3,13 @@ package dev.rensa.node.peer;
 import java.nio.file.Path;
 
 /**
- * TLS between nodes. Everybody's certificate must come from an authority of the trust store; host names in it are not looked
- * at, for a node is its key and addresses come and go. Version 1.3 alone, whose exported key binds the handshake's proofs.
+ * The TLS settings for peer connections. Every certificate must be issued by an authority in the trust store. Host
+ * names are not checked, because a node is identified by its key and its address may change. Only TLS 1.3 is allowed;
+ * its exported key binds the handshake's proofs.
  *
- * @param certificate PEM file of this node's certificate, its chain behind it
+ * @param certificate PEM file of this node's certificate, followed by its chain
  * @param key PEM file of the certificate's private key (PKCS #8)
  * @param trust PEM file of the authorities
- * @param mutual whether those who dial must show a certificate too
+ * @param mutual whether dialling nodes must present a certificate too
  */
 public record PeerTls(Path certificate, Path key, Path trust, boolean mutual) {}

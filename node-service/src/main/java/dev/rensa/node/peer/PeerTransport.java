@@ -30,12 +30,12 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to other nodes over TCP: it listens, dials, shakes hands, and keeps one link a node key. What peers say is
- * decoded on its own threads and told to {@link PeerEvents} on the writer: each link's answers in order, what it tells in
- * order, and its questions in order, but not one kind behind the other.
+ * Manages TCP connections to other nodes. It listens, dials, performs handshakes, and keeps one link per node key. It
+ * decodes messages on its own threads and delivers them to {@link PeerEvents} on the writer. A link's responses,
+ * announcements and requests are each delivered in order, but there is no order between these kinds.
  *
- * <p>A host name is resolved at every dial, away from the event loops. The JVM's resolver remembers an answer for as long as
- * {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} say.
+ * <p>A host name is resolved at every dial, away from the event loops. The JVM's resolver remembers an answer for as
+ * long as {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} say.
  *
  * <p>Safe for use by several threads.
  */

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a node meets others.
+ * The settings of the peer transport.
  *
- * @param network what {@link PeerGroup#identify} gives; nodes of another are refused
+ * @param network the result of {@link PeerGroup#identify}; nodes of another network are refused
  * @param bindHost address to listen on, {@code 0.0.0.0} or {@code ::} for all
  * @param bindPort 0 lets the system choose
  * @param advertisedHost name or address that others should dial; empty: where our connections come from
- * @param name for people, at most 64 characters of printable ASCII
- * @param agent software and version, the same
+ * @param name display name, at most 64 characters of printable ASCII
+ * @param agent software and version, with the same limits
  * @param allowedKeys if not empty, every other node is refused
  * @param maxBlockBytes most bytes of transactions a block of the network may have; longer answers are refused unread
  * @param tls how connections are encrypted; empty: they are not

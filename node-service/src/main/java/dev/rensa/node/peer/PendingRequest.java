@@ -5,8 +5,8 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that a peer owes an answer to. When its time is over others are asked the same; it stays open all the same, so
- * that a late answer is understood. For one thread.
+ * A request that a peer has not answered yet. After its timeout, other peers are asked. The request stays open so that
+ * a late response can still be matched. Not thread-safe.
  */
 public class PendingRequest {
 

@@ -6,8 +6,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * What this node asked a peer and has no answer to yet. Answers are long, so one that nobody asked for is refused at its
- * head, before memory is taken for it. Safe for use by several threads.
+ * The unanswered requests to one peer. Responses are large, so an unsolicited one is rejected after the frame header,
+ * before memory is allocated. Thread-safe.
  */
 final class PendingRequests {
 
@@ -70,7 +70,8 @@ final class PendingRequests {
             if (transactions.isEmpty() || transactions.size() > transactionsOwed) {
                 throw new MalformedException(
                         RejectionReason.UNEXPECTED_MESSAGE,
-                        transactions.size() + " transactions arrived, but only " + transactionsOwed + " requested ones are outstanding");
+                        transactions.size() + " transactions arrived, but only " + transactionsOwed
+                                + " requested ones are outstanding");
             }
             transactionsOwed -= transactions.size();
         }

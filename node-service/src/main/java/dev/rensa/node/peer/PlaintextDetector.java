@@ -9,8 +9,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Stands before TLS on a connection that somebody else made, and looks at its first byte: who does not begin TLS is told so
- * in plain text, for TLS itself would hang up without a word.
+ * Inspects the first byte of an inbound connection before TLS does. A peer that does not start TLS gets the reason in
+ * plain text, because TLS would close the connection without one.
  */
 final class PlaintextDetector extends ChannelInboundHandlerAdapter {
 

@@ -5,8 +5,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log for what others can cause: so many lines a minute, the rest at debug level, and the next line says how many were left
- * out. Safe for use by several threads.
+ * A log for events that peers can trigger. It writes a limited number of lines per minute and the rest at debug level.
+ * The next line reports how many were suppressed. Thread-safe.
  */
 public final class RateLimitedLog {
 

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Memory for what all peers together send. A long frame takes its whole length here before it is read and gives it back when
- * the writer has dealt with it, so a frame that has begun can always end. Who gets none waits in turn, and its connection
- * stops reading meanwhile. Each frame also counts in purses, of which none holds the whole budget: who has emptied its own
- * waits without holding up those behind it. Safe for use by several threads.
+ * The receive memory shared by all peers. A large frame reserves its whole length before it is read, so it can always
+ * be completed. The memory is released when the writer has processed the frame. If none is free, the connection stops
+ * reading and waits in order.
+ *
+ * <p>Each frame also counts against quotas that are smaller than the whole budget. A frame whose quota is used up waits
+ * without blocking later ones. Thread-safe.
  */
 final class ReceiveBudget {
 

@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Memory for what waits to be sent to all peers together. Safe for use by several threads. */
+/** The memory shared by the send queues of all peers. Thread-safe. */
 final class SendBudget {
 
     /** Part that answers leave to what this node tells and asks itself. */

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs tasks one after another, in order, on threads that many such queues share. Its length is bounded by who fills it: a
+ * Runs tasks one after another, in order, on threads that many such queues share. The producer limits its length: a
  * connection stops reading when too much of what it received is in flight.
  */
 final class SerialQueue {

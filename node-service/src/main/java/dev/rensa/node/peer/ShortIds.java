@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions named by eight bytes each, in an order that matters. Immutable; on the wire a u32 count and the numbers. */
+/** An ordered list of eight-byte transaction ids. Immutable; on the wire a u32 count and the numbers. */
 public final class ShortIds {
 
     /** Bytes of one. */

@@ -79,7 +79,8 @@ final class StateMessages {
         requireRange(first, count, 1);
         int part = reader.readU16();
         if (part > 0 && count > 1) {
-            throw new MalformedException(RejectionReason.MALFORMED, "a part must belong to one bucket, not to " + count);
+            throw new MalformedException(
+                    RejectionReason.MALFORMED, "a part must belong to one bucket, not to " + count);
         }
         return new Message.GetStateChunk(block, first, count, part);
     }
@@ -117,7 +118,8 @@ final class StateMessages {
         if (!canonical) {
             throw new MalformedException(
                     RejectionReason.NOT_CANONICAL,
-                    "part " + chunk.part() + " of " + parts + " with " + chunk.buckets().size() + " buckets is out of range or has an invalid number of accounts");
+                    "part " + chunk.part() + " of " + parts + " with "
+                            + chunk.buckets().size() + " buckets is out of range or has an invalid number of accounts");
         }
     }
 
@@ -146,7 +148,8 @@ final class StateMessages {
     private static void requireRange(int first, int count, int least) {
         if (count < least || count > MessageLimits.MAX_CHUNK_BUCKETS || first + count > BucketRoots.BUCKETS) {
             throw new MalformedException(
-                    RejectionReason.MALFORMED, "a chunk of " + count + " buckets starting at " + first + " is out of range");
+                    RejectionReason.MALFORMED,
+                    "a chunk of " + count + " buckets starting at " + first + " is out of range");
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.rensa.node.peer;
 
-/** Running something later: what is asked of peers times out, and what is told them waits to be told together. */
+/** Schedules delayed tasks, such as request timeouts and batched announcements. */
 @FunctionalInterface
 public interface Timers {
 

@@ -13,7 +13,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in a sentence why a connection failed. */
+/** Describes why a connection failed. */
 final class TlsFailures {
 
     private TlsFailures() {}
@@ -42,8 +42,8 @@ final class TlsFailures {
         }
         if (find(failure, CertPathBuilderException.class) != null
                 || find(failure, CertificateException.class) != null) {
-            return tls(
-                    "the peer's certificate was not issued by an authority in the trust store " + "(rensa.peer.tls.trust): " + messageOf(failure));
+            return tls("the peer's certificate was not issued by an authority in the trust store "
+                    + "(rensa.peer.tls.trust): " + messageOf(failure));
         }
         SSLException refused = find(failure, SSLException.class);
         if (refused == null) {
@@ -51,7 +51,8 @@ final class TlsFailures {
         }
         String message = messageOf(refused);
         return message.toLowerCase(Locale.ROOT).contains("received fatal alert")
-                ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS settings: " + message)
+                ? tls("the peer refuses this node's certificate (rensa.peer.tls.certificate) or its TLS settings: "
+                        + message)
                 : tls("TLS with the peer failed: " + message);
     }
 

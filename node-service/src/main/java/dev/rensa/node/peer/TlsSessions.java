@@ -18,8 +18,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Begins TLS on connections that are open already, so that half-open ones are counted like any handshake and what is wrong
- * can be told. The files are read once, at start.
+ * Starts TLS on connections that are already open, so that half-open ones count as handshakes and errors can be
+ * reported. The files are read once, at start.
  */
 final class TlsSessions {
 

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * Bytes that went to and came from all peers since the start, by type of message: whole frames, their lengths included, as
- * they are before TLS. The types of the protocol bound how many sums there are. Safe for use by several threads.
+ * Counts the bytes sent to and received from all peers since the start, by message type. It counts whole frames with
+ * their length prefixes, without TLS overhead. The message types limit the number of counters. Thread-safe.
  */
 public final class Traffic {
 

@@ -1,7 +1,7 @@
 package dev.rensa.node.peer;
 
 /**
- * How much work a frame asks for that nobody here asked for, in units of about 25 microseconds: 256 short ids are looked up.
+ * The work that an unsolicited frame causes. One unit is about 25 microseconds, the time to look up 256 short ids.
  *
  * @param units for the frame itself
  * @param bytesAUnit bytes of payload that cost one unit more

@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Lets through what a peer tells and asks at a bounded rate (a token bucket that holds one second's worth), and questions
- * only while there is room for answers. What is beyond waits in order, what is told apart from what is asked: who cannot be
- * answered now may still be heard. Since what waits counts as in flight, the connection stops reading when it gets too much.
- * Nobody is blamed. Safe for use by several threads.
+ * Limits the rate of a peer's announcements and requests with a token bucket that holds one second of work. Requests
+ * pass only while there is memory for responses. Excess messages wait in order. Announcements have their own queue, so
+ * blocked requests do not delay them. Waiting messages count as in flight, so the connection eventually stops reading.
+ * The peer is not penalised. Thread-safe.
  */
 final class WorkGate {
 

@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
 /** Makes the genesis document of a quorum network, its validators' keys and the values for the chart. */
 @Command(
         name = "genesis",
-        description = "Creates your own network: its genesis document, the validators' keys and values for " + "the Helm chart.",
+        description = "Creates your own network: its genesis document, the validators' keys and values for "
+                + "the Helm chart.",
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class GenesisCommand implements Callable<Integer> {
@@ -59,14 +60,16 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--owner",
-            description =
-                    "address that receives the supply (default: a new account, whose recovery words are " + "written to a file)")
+            description = "address that receives the supply (default: a new account, whose recovery words are "
+                    + "written to a file)")
     private @Nullable String owner;
 
     @Option(names = "--validators", description = "number of validators, 1 to 63 (default: ${DEFAULT-VALUE})")
     private int validators = 4;
 
-    @Option(names = "--interval", description = "minimum time between blocks in milliseconds (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--interval",
+            description = "minimum time between blocks in milliseconds (default: ${DEFAULT-VALUE})")
     private long intervalMillis = 1_000;
 
     @Option(
@@ -84,8 +87,7 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--for-tests",
-            description =
-                    "gives the supply to the faucet, whose key is public; production refuses such a network")
+            description = "gives the supply to the faucet, whose key is public; production refuses such a network")
     private boolean forTests;
 
     @Option(names = "--directory", description = "where the files are written (default: ${DEFAULT-VALUE})")

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The files of a new network. Those with secrets are readable by their owner alone. */
+/** The files of a new network. Those with secrets are readable only by their owner. */
 final class NetworkFolder {
     private static final String GENESIS = "genesis.json";
     private static final String SECRETS = "secrets.yaml";

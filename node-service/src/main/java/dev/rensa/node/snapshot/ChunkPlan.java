@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which buckets are here, which are asked for, and which to ask for next. Writer thread only. */
+/** Tracks which buckets are stored or requested, and chooses the next ones to request. Writer thread only. */
 final class ChunkPlan {
 
     /** Chunks that are asked for or being proved at once: some 16 MiB, at most 48. */

@@ -4,9 +4,9 @@ import dev.rensa.node.chain.Chain;
 import java.time.InstantSource;
 
 /**
- * How long a joining node waits for headers that peers only claim to have. A claim costs nothing, and a peer whose claim is
- * doubted comes back as another one: claims must not hold it up for ever. But nor must they hide who tells the truth: of
- * those who came in time, only claims whose turn has been do not count. Writer thread only.
+ * Limits how long a joining node waits for headers that peers only claim to have. Claims are free, and a distrusted
+ * peer can return with a new key, so claims must not block the join for ever. False claims must not hide an honest peer
+ * either: if a peer connected in time, its claim counts until it has been asked. Writer thread only.
  */
 final class ClaimedTipTimeout {
 

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What joining knows of one peer. Questions that timed out stay open, so that a late answer is understood, and a peer that
- * never answers is asked no more. Writer thread only.
+ * The state of one peer during a snapshot join. Timed-out requests stay open, so a late response can be matched and an
+ * unresponsive peer gets no more requests. Writer thread only.
  */
 final class JoinPeer {
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Whom a joining node can ask, what it asked, and what is owed to it. Writer thread only. */
+/** The peers of a joining node and its open requests to them. Writer thread only. */
 final class JoinRequests {
 
     /** How long a peer may take for an answer before another one is asked. */
@@ -114,7 +114,9 @@ final class JoinRequests {
         }
         PendingRequest question = peer.questions().peekFirst();
         if (question == null || !question.message().equals(expected)) {
-            link.penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent a state that was not requested"));
+            link.penalise(
+                    10,
+                    new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent a state that was not requested"));
             return Optional.empty();
         }
         peer.questions().remove();

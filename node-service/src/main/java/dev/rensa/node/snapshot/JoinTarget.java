@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import java.util.Optional;
 
-/** The block whose accounts are fetched, and which one to choose. Writer thread only. */
+/** Chooses and holds the block whose accounts are fetched. Writer thread only. */
 final class JoinTarget {
 
     /** Blocks that must lie on the header which commits to the state: two minutes of the usual spacing. */

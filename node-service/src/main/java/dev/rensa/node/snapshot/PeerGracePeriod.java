@@ -4,8 +4,8 @@ import dev.rensa.node.peer.PeerLink;
 import java.time.InstantSource;
 
 /**
- * Since when a joining node has company. Who is met first decides nothing, however many these seem to be: keys cost nothing,
- * and whoever dials in may be quicker than this node's own search. Writer thread only.
+ * Tracks how long a joining node has had peers. The first peers must not decide the join, however many they are. Keys
+ * are free, and inbound peers may connect before this node's own discovery finds any. Writer thread only.
  */
 final class PeerGracePeriod {
 

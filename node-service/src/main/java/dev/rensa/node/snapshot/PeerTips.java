@@ -4,7 +4,7 @@ import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.Optional;
 
-/** What is known of the branches that peers follow. */
+/** Information about the branches that peers follow. */
 public interface PeerTips {
 
     /** Whether no peer is believed to have a better header than we. */

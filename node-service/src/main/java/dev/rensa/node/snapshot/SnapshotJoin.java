@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts a node from the accounts at a checkpoint: headers first, whose work is checked; then the bucket roots, which must
- * lead to the state root of a buried header; then the buckets, from all peers at once, each held against its root before it
- * is stored. A peer that is slow or lies costs time only. What was fetched becomes the ledger once others had time to show a
- * better chain than that which commits to it. Writer thread only, but for {@link #progress} and {@link #isActive}.
+ * Starts a node from the accounts at a checkpoint. It first downloads the headers and checks their work. It then
+ * fetches the bucket roots, which must match the state root of a buried header. Finally it fetches the buckets from all
+ * peers in parallel and checks each against its root before storing it. A slow or dishonest peer only costs time. The
+ * accounts become the ledger after other peers have had time to show a better chain. Writer thread only, but for
+ * {@link #progress} and {@link #isActive}.
  */
 public final class SnapshotJoin {
 

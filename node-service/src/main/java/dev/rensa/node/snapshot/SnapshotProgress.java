@@ -1,10 +1,10 @@
 package dev.rensa.node.snapshot;
 
 /**
- * How far joining from a snapshot has come.
+ * The progress of a snapshot join.
  *
- * @param baseHeight of the block whose accounts are, or were, taken over; 0 if there is none
- * @param chunksDone sixty-fourths of the accounts that are here
+ * @param baseHeight of the block whose accounts are, or were, imported; 0 if there is none
+ * @param chunksDone sixty-fourths of the accounts that are stored
  */
 public record SnapshotProgress(State state, long baseHeight, int chunksDone) {
 

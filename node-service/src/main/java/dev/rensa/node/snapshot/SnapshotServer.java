@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the accounts of the two newest committed states to whoever asks. Every question is answered, in the order of asking,
- * be it with nothing. Writer thread only.
+ * Serves the accounts of the two newest committed states to any peer. Every request gets a response, in order, even if
+ * it is empty. Writer thread only.
  */
 public final class SnapshotServer {
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Holds what peers give against what a header commits to. From any thread. */
+/** Verifies state data from peers against a header's state root. Thread-safe. */
 final class StateProofs {
 
     private StateProofs() {}

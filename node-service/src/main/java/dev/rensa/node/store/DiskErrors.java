@@ -3,7 +3,7 @@ package dev.rensa.node.store;
 import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 
-/** What an operating system says of a disk, as a sentence that tells an operator what to do. */
+/** Turns disk errors of the operating system into advice for the operator. */
 final class DiskErrors {
     private DiskErrors() {}
 

@@ -6,8 +6,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Changes a store from one format to the next. It works on a copy that no node uses yet, so it needs no care for a kill in the
- * middle: an interrupted step is repeated from the beginning, on a new copy.
+ * Changes a store from one format to the next. It works on a copy that no node uses yet, so it need not be crash-safe:
+ * an interrupted step is repeated from the beginning, on a new copy.
  */
 @FunctionalInterface
 interface FormatStep {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** What RocksDB says, as a sentence that tells an operator what to do. */
+/** Turns RocksDB errors into advice for the operator. */
 final class RocksErrors {
     private RocksErrors() {}
 

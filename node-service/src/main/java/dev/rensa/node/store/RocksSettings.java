@@ -15,7 +15,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
 
-/** How RocksDB is set up. The native objects live until this is closed. */
+/** The RocksDB options. The native objects live until this is closed. */
 final class RocksSettings implements AutoCloseable {
     /** Decompressed blocks, indexes and filters of all tables together. */
     private static final long BLOCK_CACHE_BYTES = 48L << 20;

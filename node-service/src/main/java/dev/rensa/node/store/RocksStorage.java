@@ -31,8 +31,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The chain's storage in RocksDB: a column family a table, one write batch a commit. A commit outlasts a kill of the
- * process at once, and a loss of power once {@link #sync} has returned.
+ * The chain's storage in RocksDB: one column family per table and one write batch per commit. A commit survives a
+ * process crash immediately, and a power loss once {@link #sync} has returned.
  *
  * <p>One thread commits, any thread reads; after {@link #close} every call is refused.
  */

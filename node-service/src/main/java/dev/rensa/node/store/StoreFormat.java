@@ -14,10 +14,10 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version of a data directory's layout, in a file that people can read too.
+ * The version of a data directory's layout, in a human-readable file.
  *
- * <p>A store of an older format is brought to the present one when it is opened. To change the format, append a step to
- * {@link #STEPS}: the version follows from their number.
+ * <p>A store of an older format is migrated when it is opened. To change the format, append a step to {@link #STEPS}:
+ * the version follows from their number.
  */
 final class StoreFormat {
     /** The first format of a released version; every later version opens it. */
@@ -121,7 +121,9 @@ final class StoreFormat {
             throw notANodes(directory, "has no valid " + FILE + " file", e);
         }
         if (found > version) {
-            throw new StorageException("the data directory " + directory + " has format " + found + ", written by a newer version of the node; this one supports formats up to " + version + ". Start the newer version, or use another directory");
+            throw new StorageException("the data directory " + directory + " has format " + found
+                    + ", written by a newer version of the node; this one supports formats up to " + version
+                    + ". Start the newer version, or use another directory");
         }
         if (found < 1) {
             throw notANodes(directory, "has a " + FILE + " file that says " + found, null);
@@ -138,7 +140,9 @@ final class StoreFormat {
 
     private static StorageException notANodes(Path directory, String finding, @Nullable Throwable cause) {
         return new StorageException(
-                "the data directory " + directory + " " + finding + ": it is incomplete or does not belong to a node. Restore it from a backup, or give the" + " node a directory of its own",
+                "the data directory " + directory + " " + finding
+                        + ": it is incomplete or does not belong to a node. Restore it from a backup, or give the"
+                        + " node a directory of its own",
                 cause);
     }
 

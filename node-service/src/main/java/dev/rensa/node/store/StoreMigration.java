@@ -19,8 +19,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Applies steps to a copy of a store. The copy shares the files of the original as hard links, so it takes room only for what
- * the steps write. The original stays as it is, and locked against other nodes until the copy is in use.
+ * Applies steps to a copy of a store. The copy shares the files of the original as hard links, so it needs space only
+ * for what the steps write. The original stays as it is, and locked against other nodes until the copy is in use.
  */
 final class StoreMigration {
 

@@ -10,11 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * How many changes were on the medium when the store was last synced, in a file beside it. RocksDB reads its log up to
- * the first record that is not whole, and cannot tell a tail that a loss of power has torn, which is harmless, from a
- * record in the middle that has rotted, behind which confirmed blocks would vanish without a word. This number tells.
+ * Records in a separate file how many changes were on disk at the last sync. RocksDB reads its log up to the first
+ * damaged record. It cannot distinguish a harmless torn tail after a power loss from corruption in the middle, which
+ * would silently drop confirmed blocks. This number distinguishes the two cases.
  *
- * <p>Written without a sync of its own: after a loss of power it may say less than is there, never more.
+ * <p>The file itself is not synced. After a power loss the number may be too low, but never too high.
  */
 final class SyncMark implements AutoCloseable {
     private static final String FILE = "synced";
@@ -60,7 +60,12 @@ final class SyncMark implements AutoCloseable {
             long synced = read(channel);
             if (newest < synced) {
                 mark.close();
-                throw new StorageException("the store in " + directory + " is damaged: " + synced + " changes were confirmed on the disk, and only " + newest + " can be read, because its log is damaged or files are missing. Restore the directory " + "from a backup, or delete it and let the node catch up from its peers. If neither is " + "possible, delete " + file + " to continue with the remaining data; the newest blocks are then lost");
+                throw new StorageException("the store in " + directory + " is damaged: " + synced
+                        + " changes were confirmed on the disk, and only " + newest
+                        + " can be read, because its log is damaged or files are missing. Restore the directory "
+                        + "from a backup, or delete it and let the node catch up from its peers. If neither is "
+                        + "possible, delete " + file
+                        + " to continue with the remaining data; the newest blocks are then lost");
             }
             return mark;
         } catch (IOException e) {

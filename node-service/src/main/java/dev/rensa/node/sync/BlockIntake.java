@@ -7,7 +7,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Where fetched bodies go: they are read and checked away from the writer, the chain judges, and everyone concerned hears. */
+/**
+ * Receives fetched bodies. They are decoded and checked off the writer thread. The chain then validates them, and
+ * listeners are notified.
+ */
 @FunctionalInterface
 public interface BlockIntake {
 

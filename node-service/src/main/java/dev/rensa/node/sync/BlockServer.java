@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers what peers ask for, in the order of asking, with the bytes that are stored and away from the writer thread. Every
- * question gets its answer, be it an empty one: peers count on that. Only blocks that were connected here are given away, so
- * that nobody is blamed for what it did not check. Its methods belong to the writer thread.
+ * Serves block requests in order, from the stored bytes and off the writer thread. Peers rely on a response to every
+ * request, even an empty one. Only blocks that this node has connected are served, so it is never penalised for a block
+ * that it did not validate. Its methods belong to the writer thread.
  */
 final class BlockServer {
 
@@ -84,10 +84,7 @@ final class BlockServer {
                 .orElse(List.of());
         List<Integer> places = transactions.isEmpty() ? List.of() : question.indexes();
         if (!places.isEmpty() && places.getLast() >= transactions.size()) {
-            link.penalise(
-                    100,
-                    new Rejection(
-                            RejectionReason.UNEXPECTED_MESSAGE, "transaction index out of range"));
+            link.penalise(100, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "transaction index out of range"));
             return Optional.empty();
         }
         List<Transaction> given = places.stream().map(transactions::get).toList();

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Fetches missing bodies from all peers at once, lowest first. A peer's share follows its speed; one that is slow, stalls or
- * lies costs time only, since what it owes is asked of others. Writer thread only.
+ * Fetches missing bodies from all peers in parallel, lowest first. A peer's share depends on its speed. A slow, stalled
+ * or dishonest peer only costs time, because its requests go to other peers. Writer thread only.
  */
 final class BodySync {
 
@@ -134,7 +134,11 @@ final class BodySync {
         BodyRequest request = peer.bodyRequests().pollFirst();
         if (request == null) {
             peer.link()
-                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent bodies that were not requested"));
+                    .penalise(
+                            10,
+                            new Rejection(
+                                    RejectionReason.UNEXPECTED_MESSAGE,
+                                    "the peer sent bodies that were not requested"));
             return;
         }
         List<EncodedBody> answered = bodies;

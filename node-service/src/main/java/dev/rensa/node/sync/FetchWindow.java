@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which bodies to ask for next, lowest first. Usually those of the best header's branch, each height of which is looked at
- * once. But a header may be here whose body nobody has any more, or nobody gives away; then the best branch that peers do
- * have is fetched, so that the network still agrees. Writer thread only.
+ * Chooses the next bodies to request, lowest first. It normally follows the best header's branch and visits each height
+ * once. If no peer has or delivers a body of that branch, it follows the best branch that peers do have, so the network
+ * still agrees. Writer thread only.
  */
 final class FetchWindow {
 

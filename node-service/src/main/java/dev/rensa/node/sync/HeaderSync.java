@@ -24,8 +24,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the header chains of peers whose tips are unknown here, in turn. A header costs its maker work and us
- * 160 bytes, so headers come before any body is asked for. Writer thread only.
+ * Downloads headers from the peers whose tips are unknown, in turn. Headers are fetched before bodies, because a header
+ * takes work to make but only 160 bytes to receive. Writer thread only.
  */
 final class HeaderSync {
 
@@ -111,7 +111,11 @@ final class HeaderSync {
         HeaderRequest request = peer.headerRequest;
         if (request == null) {
             peer.link()
-                    .penalise(10, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent headers that were not requested"));
+                    .penalise(
+                            10,
+                            new Rejection(
+                                    RejectionReason.UNEXPECTED_MESSAGE,
+                                    "the peer sent headers that were not requested"));
             return;
         }
         request.timeout().cancel();
@@ -232,7 +236,10 @@ final class HeaderSync {
         entry.ifPresent(known -> {
             peer.proves(known);
             if (known.state() == BlockState.INVALID) {
-                refused(peer, known.header(), new Rejection(RejectionReason.INVALID_ANCESTOR, "the peer's tip breaks a rule"));
+                refused(
+                        peer,
+                        known.header(),
+                        new Rejection(RejectionReason.INVALID_ANCESTOR, "the peer's tip breaks a rule"));
             } else if (clock.millis() >= peer.headersNotBeforeMillis) {
                 peer.trust();
             }

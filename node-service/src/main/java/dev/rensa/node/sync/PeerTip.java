@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 
 /**
- * A connected peer and the tip that it told of last.
+ * A connected peer and its last announced tip.
  *
  * @param work cumulative work of the tip: checked if we know the header, otherwise what the peer claims
  */

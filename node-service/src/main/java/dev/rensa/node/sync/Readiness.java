@@ -6,9 +6,9 @@ import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
 
 /**
- * Whether the head is near enough to the best header known. Becoming ready takes more than staying so: otherwise every new
- * block would make a node unready until its body is here. Headers whose bodies nobody gives are waited for only so long:
- * otherwise whoever finds some blocks and keeps them could stop a whole network.
+ * Decides whether the head is close enough to the best known header. Becoming ready has a stricter threshold than
+ * staying ready; otherwise each new block would make the node unready until its body arrives. The wait for undelivered
+ * bodies is limited; otherwise a miner that withholds blocks could stop the network.
  */
 final class Readiness {
 

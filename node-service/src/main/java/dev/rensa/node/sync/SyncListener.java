@@ -3,7 +3,7 @@ package dev.rensa.node.sync;
 import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 
-/** Hears what a person should know about catching up. */
+/** Receives the sync events that matter to an operator. */
 @FunctionalInterface
 public interface SyncListener {
 

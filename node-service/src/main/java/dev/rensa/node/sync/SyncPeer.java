@@ -19,9 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What catching up knows of one peer. Every question is answered, late if need be and in the order of asking: a
- * question that timed out stays open, so that its late answer is understood, and a peer that never answers is asked no
- * more. Writer thread only.
+ * The sync state of one peer. Peers answer every request in order, possibly late. A timed-out request therefore stays
+ * open, so a late response can be matched and an unresponsive peer gets no more requests. Writer thread only.
  */
 final class SyncPeer {
 

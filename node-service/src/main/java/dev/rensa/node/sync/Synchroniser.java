@@ -24,8 +24,8 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Gets every block that peers have and we lack, whether it was found a moment ago or there are a hundred thousand of them:
- * headers first, then bodies. Writer thread only, but for what says otherwise.
+ * Downloads all blocks that peers have and this node lacks, from one new block to a whole chain. Headers come first,
+ * then bodies. Writer thread only, unless stated otherwise.
  */
 public final class Synchroniser {
 

@@ -3,11 +3,11 @@ package dev.rensa.protocol.address;
 import dev.rensa.protocol.crypto.PublicKey;
 
 /**
- * An account in the form that people read and type: BIP-350 text of version 1 and a 32-byte BIP-340 key, behind the
+ * An account in the form that people read and type: BIP-350 text of version 1 and a 32-byte BIP-340 key, after the
  * network's prefix, such as {@code rns1p…}.
  *
  * @param prefix the network's, 1 to 30 printable ASCII characters without upper-case letters
- * @param key the account; that it lies on the curve is not checked
+ * @param key the account; it is not checked to be on the curve
  */
 public record Address(String prefix, PublicKey key) {
 

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The text encoding of BIP-350, with the rules that it takes over from BIP-173: a readable prefix, the separator
+ * The text encoding of BIP-350, with the rules that it inherits from BIP-173: a readable prefix, the separator
  * {@code 1}, symbols of five bits each, and a checksum of six symbols that finds any four mistyped ones.
  *
- * <p>Reading goes in two steps, {@link #split} and {@link #symbols()}, so that a caller can complain of a foreign prefix
- * before it complains of the checksum.
+ * <p>Parsing has two steps, {@link #split} and {@link #symbols()}, so that a caller can report a wrong prefix before a
+ * wrong checksum.
  */
 final class Bech32m {
 
@@ -126,7 +126,8 @@ final class Bech32m {
 
     /** The complaint about a character behind the prefix that stands for nothing; positions are counted from 1. */
     static InvalidAddressException notASymbol(String text, int index) {
-        return new InvalidAddressException("character " + (index + 1) + " is " + quote(text.charAt(index)) + ", which is not allowed after the prefix of an address");
+        return new InvalidAddressException("character " + (index + 1) + " is " + quote(text.charAt(index))
+                + ", which is not allowed after the prefix of an address");
     }
 
     private static void requireOneCase(String text) {

@@ -6,7 +6,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 
-/** Accounts at a node's head, and proofs of what they had. */
+/** Accounts at a node's head, and proofs of their earlier state. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface AccountApi {

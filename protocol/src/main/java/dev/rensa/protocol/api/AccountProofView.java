@@ -19,17 +19,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An account as it stood behind the latest block that a checkpoint header commits to, with the proof (docs/protocol.md §6).
- * {@link #verify} holds it against a header that the caller trusts.
+ * An account after the latest block that a checkpoint header commits to, with the proof (docs/protocol.md §6).
+ * {@link #verify} checks it against a header that the caller trusts.
  *
  * @param balance in mon
- * @param height of the block behind which the account stood so
- * @param header 160 bytes in hexadecimal, of the block one checkpoint interval above: its state root commits to the account
+ * @param height of the block after which the account had this state
+ * @param header 160 bytes in hexadecimal, of the block one checkpoint interval above: its state root commits to the
+ *     account
  * @param index position among the bucket's accounts; null if the account does not exist
  * @param bucketSize accounts of the bucket; null if the account does not exist
  * @param bucketPath sibling hashes from the account up to the bucket's root; null if the account does not exist
- * @param bucket all accounts that lie where this one would, 48 bytes in hexadecimal each, ascending by key; null if the
- *     account exists
+ * @param bucket all accounts of the bucket that would contain this one, 48 bytes in hexadecimal each, ascending by key;
+ *     null if the account exists
  * @param statePath the 16 sibling hashes from the bucket's root up to the state root
  */
 public record AccountProofView(

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A call for the operator alone: it needs the node's admin key, or comes from the node's own machine where no key is set. */
+/**
+ * Marks a call for operators only. It needs the node's admin key. If no key is set, it must come from the node's own
+ * machine.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Administrative {}

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of each transaction of a batch.
+ * The result for each transaction of a batch.
  *
- * @param accepted how many were taken or known already
+ * @param accepted how many were accepted or already known
  * @param rejected how many were refused
  * @param rejections one entry for each that was refused, in order
  */

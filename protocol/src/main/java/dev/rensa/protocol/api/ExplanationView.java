@@ -4,17 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a transaction is, or is not yet, mined, as this node sees it. Of the parts that name a state, the one of this state
- * is present.
+ * Why a transaction is, or is not yet, mined, as this node sees it. Only the part for the current state is present.
  *
- * @param state {@code mined}, {@code pending} (minable now), {@code queued} (waits for a nonce or for funds), {@code gone} (waited
- *     here and left), {@code refused} (was offered and not taken) or {@code unknown}
- * @param code for programs: {@code mined}, {@code waits-for-block}, {@code nonce-gap}, {@code insufficient-funds}, {@code not-found}, or
- *     the reason code for which it left or was refused
- * @param summary for people: what holds it up, and what to do
+ * @param state {@code mined}, {@code pending} (minable now), {@code queued} (waits for a nonce or for funds),
+ *     {@code gone} (waited here and left), {@code refused} (was offered and rejected) or {@code unknown}
+ * @param code machine-readable: {@code mined}, {@code waits-for-block}, {@code nonce-gap}, {@code insufficient-funds},
+ *     {@code not-found}, or the reason code for which it left or was refused
+ * @param summary human-readable: what delays it, and what to do
  * @param height height of the tip that this was read at
  * @param validUntil last height at which it may be mined; absent when it has none or is not known any more
- * @param blocksLeft how many blocks may still take it, when it names a last height
+ * @param blocksLeft how many blocks may still include it, if it has a last height
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ExplanationView(

@@ -3,7 +3,7 @@ package dev.rensa.protocol.api;
 import java.util.List;
 
 /**
- * What to pay, by what waits in this node's mempool and by its newest blocks. What arrives later is not foreseen.
+ * Fee estimates based on this node's mempool and newest blocks. Future arrivals are not predicted.
  *
  * @param height height of the tip
  * @param minimumFee least fee of any transaction by genesis, in mon

@@ -3,7 +3,7 @@ package dev.rensa.protocol.api;
 import java.util.List;
 
 /**
- * Tips of all branches known.
+ * Tips of all known branches.
  *
  * @param forks the canonical one first, then by work
  */

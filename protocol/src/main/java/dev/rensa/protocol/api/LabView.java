@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lab of a node: faults of its own links that its operator ordered, and lies of its validator.
+ * The lab of a node: the link faults that its operator has set, and its validator's behaviour.
  *
  * @param enabled whether the node has a lab ({@code rensa.lab.enabled})
- * @param links those that are disturbed, in the order of ordering
- * @param behaviour of its validator, see {@link BehaviourRequest}; absent if the node has no lab or is no validator
+ * @param links the links with faults, in the order in which these were set
+ * @param behaviour of its validator, see {@link BehaviourRequest}; absent if the node has no lab or is not a validator
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LabView(

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to disturb links. At least one of {@code cut}, {@code delayMillis}, {@code jitterMillis} and {@code lossPercent} must
- * ask for something; {@code cut} stands alone.
+ * A request for link faults. At least one of {@code cut}, {@code delayMillis}, {@code jitterMillis} and
+ * {@code lossPercent} must have an effect; {@code cut} cannot be combined with the others.
  *
- * @param nodeKeys whose links, 1 to 1,024; left out where the path names one
- * @param cut whether to close the link and make none
+ * @param nodeKeys the nodes whose links are affected, 1 to 1,024; left out where the path names one
+ * @param cut whether to close the link and refuse new ones
  * @param delayMillis how long to hold back each message, 0 to 10,000
- * @param jitterMillis how much longer at most, 0 to 10,000
- * @param lossPercent of how many messages in a hundred not to send, 0 to 100
- * @param seed of the draws; the node chooses one when left out
- * @param forSeconds after what time it heals by itself, 1 to 86,400; never when left out
+ * @param jitterMillis maximum additional random delay, 0 to 10,000
+ * @param lossPercent percentage of messages to drop, 0 to 100
+ * @param seed for the random decisions; the node chooses one when left out
+ * @param forSeconds time after which it heals by itself, 1 to 86,400; never when left out
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LinkFaultRequest(

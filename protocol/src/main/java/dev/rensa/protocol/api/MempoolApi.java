@@ -8,7 +8,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.jspecify.annotations.Nullable;
 
-/** The mempool of a node, and the fees that it takes to be mined. */
+/** The mempool of a node and its fee estimates. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface MempoolApi {

@@ -3,7 +3,7 @@ package dev.rensa.protocol.api;
 import java.util.List;
 
 /**
- * What was mined.
+ * The mined blocks.
  *
  * @param blocks in the order of their heights
  */

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.HexFormat;
 
 /**
- * Reads a network id as eight hexadecimal digits. Nodes of version 0.1 write it as a signed number; while an upgrade is rolled
- * out, both kinds answer.
+ * Reads a network id as eight hexadecimal digits. Nodes of version 0.1 write it as a signed number. Both forms occur
+ * during a rolling upgrade.
  */
 final class NetworkIdReader extends StdScalarDeserializer<String> {
 

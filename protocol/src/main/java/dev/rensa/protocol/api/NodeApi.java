@@ -5,9 +5,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 
 /**
- * What a node answers over HTTP. The node implements it, the wallet and the explorer call it. Errors are
- * {@link Problem} documents with a reason code. Amounts are integers of mon, times are milliseconds since 1970-01-01
- * UTC, hashes and keys are lower-case hexadecimal, accounts are addresses.
+ * The HTTP API of a node. The node implements it, the wallet and the explorer call it. Errors are {@link Problem}
+ * documents with a reason code. Amounts are integers of mon, times are milliseconds since 1970-01-01 UTC, hashes and
+ * keys are lower-case hexadecimal, accounts are addresses.
  *
  * <p>Besides these a node serves {@code GET /events}, a stream of server-sent events whose data are the records of
  * {@link NodeEvent}.

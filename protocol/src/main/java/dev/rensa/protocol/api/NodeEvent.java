@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells on its event stream. The SSE event's name is {@link #name()}, its data one of these records as JSON,
- * its id {@code epoch-number}: the number rises by one with each event, the epoch is another one at each start of the node.
+ * An event on a node's event stream. The SSE event's name is {@link #name()}, its data one of these records as JSON,
+ * its id {@code epoch-number}: the number rises by one with each event, the epoch changes at each start of the node.
  */
 public sealed interface NodeEvent {
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is connected, and who is not and why.
+ * The connected peers, and the other known addresses with the reason why they are not connected.
  *
  * @param maxPeers the limit on connections
  * @param peers all of them

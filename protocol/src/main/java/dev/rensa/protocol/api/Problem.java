@@ -5,12 +5,12 @@ import dev.rensa.protocol.verdict.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error as RFC 9457 writes it, served as {@code application/problem+json}.
+ * An error in the format of RFC 9457, served as {@code application/problem+json}.
  *
  * @param type a URI that names the kind of problem: {@code urn:rensa:problem:} and the code
  * @param title the code in words
  * @param status the HTTP status
- * @param detail what was wrong in this request, which limit or setting it met, and what to do
+ * @param detail what was wrong in this request, which limit or setting applies, and what to do
  * @param code the reason code, for programs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -11,7 +11,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 
-/** What a node of a quorum network answers besides {@link NodeApi}. On other networks every call is answered with 404. */
+/** The calls that a quorum network adds to {@link NodeApi}. On other networks every call is answered with 404. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface QuorumApi {

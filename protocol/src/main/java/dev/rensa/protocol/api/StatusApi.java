@@ -8,7 +8,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 
-/** What a node is, whom it is connected to, and the rules of its network. */
+/** The status and peers of a node, and the rules of its network. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface StatusApi {

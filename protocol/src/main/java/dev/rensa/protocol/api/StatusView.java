@@ -3,18 +3,19 @@ package dev.rensa.protocol.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node at a glance.
+ * The status of a node.
  *
  * @param nodeKey its identity, a public key in hexadecimal
  * @param network name of the network
  * @param networkHash block 0's hash
  * @param networkId its first four bytes, eight hexadecimal digits
- * @param development whether this is the development genesis, whose faucet key everybody knows
+ * @param development whether this is the development genesis, whose faucet key is public
  * @param work cumulative work, a decimal number
  * @param lab whether the node has a lab, in which its links can be cut ({@code rensa.lab.enabled})
  * @param ready whether the node is caught up with the best peer it has seen
- * @param clock null from a node of the first version alone
- * @param consensus {@code work} (blocks are mined) or {@code quorum} (validators vote); null from a node of the first version
+ * @param clock null only from a node of the first version
+ * @param consensus {@code work} (blocks are mined) or {@code quorum} (validators vote); null from a node of the first
+ *     version
  * @param finalHeight height of the newest final block; null where blocks are mined, and never final
  * @param role {@code validator} or {@code follower}; null where blocks are mined
  */

@@ -9,7 +9,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 
-/** Transactions on their way into a node's mempool. */
+/** Submits transactions to a node's mempool. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface SubmissionApi {

@@ -5,11 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a transaction was taken.
+ * The response for an accepted transaction.
  *
- * @param state {@code pending} (minable now), {@code queued} (waits for an earlier nonce) or {@code known} (was here already, or is mined)
+ * @param state {@code pending} (minable now), {@code queued} (waits for an earlier nonce) or {@code known} (already in
+ *     the mempool or mined)
  * @param missingNonce the sender's lowest nonce that is not minable yet, which a queued transaction waits for
- * @param dryRun present when nothing was taken, since only a dry run was asked for: the rest tells what would have been
+ * @param dryRun present for a dry run: nothing was added, and the other fields show what would have happened
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SubmissionView(

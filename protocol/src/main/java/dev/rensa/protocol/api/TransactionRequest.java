@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields.
- * What a {@link TransactionView} tells besides is passed over, so that the answer of one node can be handed to another.
+ * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields. The
+ * additional fields of a {@link TransactionView} are ignored, so one node's response can be submitted to another.
  *
  * @param raw canonical bytes in hexadecimal; then nothing else is given
  * @param networkId first four bytes of block 0's hash, eight hexadecimal digits
  * @param amount in mon, at least 1
  * @param fee in mon, 0 when left out
- * @param validUntil last height at which it may be mined; 0, for always, when left out
+ * @param validUntil last height at which it may be mined; 0 (no limit) when left out
  * @param memo up to 256 bytes of UTF-8, empty when left out
  * @param signature 64 bytes in hexadecimal
  */

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction and where it stands.
+ * A transaction and its state.
  *
  * @param networkId first four bytes of block 0's hash, eight hexadecimal digits
  * @param amount in mon
  * @param fee in mon
- * @param validUntil last height at which it may be mined, 0 for always
+ * @param validUntil last height at which it may be mined, 0 for no limit
  * @param size bytes
- * @param state {@code mined}, {@code pending} (minable now) or {@code queued} (waits for an earlier nonce or
- *     for funds); in a block off the canonical chain {@code abandoned}
+ * @param state {@code mined}, {@code pending} (minable now) or {@code queued} (waits for an earlier nonce or for
+ *     funds); in a block off the canonical chain {@code abandoned}
  * @param block hash of the canonical block that holds it, when mined
  * @param height height of that block
  * @param index position in that block, from 0

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the lab can tell a validator to be. */
+/** The behaviours that the lab can set for a validator. */
 public enum ValidatorBehaviour {
     /** It follows the protocol. */
     HONEST,

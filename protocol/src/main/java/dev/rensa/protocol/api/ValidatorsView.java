@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param tolerated how many may be malicious without harm to the ledger
  * @param slot that is being decided, as far as this node knows
  * @param finalHeight height of the newest final block
- * @param blocks of how many blocks the validators' participation is counted
- * @param problem why no block becomes final although one should, in sentences for people; absent if all is well
+ * @param blocks number of blocks over which the validators' participation is counted
+ * @param problem why no block becomes final although one should, as readable text; absent if all is well
  * @param validators in the order in which they lead
  * @param evidence validators that contradicted themselves
  */

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads the canonical form: big-endian integers at fixed places. Every declared size is held against the bytes that are
- * left before anything is allocated, so a short message can never cost much memory.
+ * Reads the canonical form: big-endian integers at fixed offsets. Every declared size is checked against the remaining
+ * bytes before anything is allocated, so a short message can never cost much memory.
  *
  * <p>Not thread-safe.
  */

@@ -5,8 +5,8 @@ import dev.rensa.protocol.verdict.RejectionReason;
 
 /**
  * Bytes that do not have the canonical form. Thrown by decoders and turned into a {@link Rejection} at the boundary
- * where the bytes came in. It carries no stack trace: anybody can send bad bytes, and filling one in is the dearest part
- * of refusing them.
+ * where the bytes came in. It carries no stack trace, because any sender can cause it and a stack trace would be the
+ * most expensive part of the rejection.
  */
 public final class MalformedException extends RuntimeException {
 

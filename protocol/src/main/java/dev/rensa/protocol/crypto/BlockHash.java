@@ -1,6 +1,9 @@
 package dev.rensa.protocol.crypto;
 
-/** The name of a block: SHA-256 applied twice to its header. Read as an unsigned big-endian number it must not exceed the target. */
+/**
+ * The id of a block: SHA-256 applied twice to its header. Read as an unsigned big-endian number it must not exceed the
+ * target.
+ */
 public final class BlockHash extends Bytes32 implements Comparable<BlockHash> {
 
     /** Thirty-two zero bytes. */

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import javax.security.auth.Destroyable;
 
 /**
- * A secret key of secp256k1: a number from 1 to the group order less one. It stays out of {@link #toString()}, is compared
- * by identity so that no comparison can leak it through time, and can be wiped. Safe for use by several threads.
+ * A secret key of secp256k1: a number from 1 to the group order less one. It does not appear in {@link #toString()}, is
+ * compared by identity so that no comparison can leak it through timing, and can be wiped. Safe for use by several
+ * threads.
  */
 public final class PrivateKey implements Destroyable, AutoCloseable {
 

@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A BIP-340 signature: 64 immutable bytes, of which the first half is the x coordinate of the nonce point and the second
- * half the scalar. Whether the numbers are in range shows when the signature is verified.
+ * A BIP-340 signature: 64 immutable bytes, of which the first half is the x coordinate of the nonce point and the
+ * second half the scalar. Whether the numbers are in range is checked when the signature is verified.
  */
 public final class Signature {
 

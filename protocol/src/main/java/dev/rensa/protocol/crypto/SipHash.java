@@ -2,7 +2,7 @@ package dev.rensa.protocol.crypto;
 
 /**
  * SipHash-2-4 of Aumasson and Bernstein (2012) over 32 bytes: a keyed hash of 64 bits, many times cheaper than SHA-256.
- * Who does not know the key cannot choose inputs that collide.
+ * An attacker who does not know the key cannot choose colliding inputs.
  */
 public final class SipHash {
 

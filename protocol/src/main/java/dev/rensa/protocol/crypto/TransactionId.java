@@ -1,6 +1,6 @@
 package dev.rensa.protocol.crypto;
 
-/** The name of a transaction: SHA-256 of all its bytes, the signature included. */
+/** The id of a transaction: SHA-256 of all its bytes, the signature included. */
 public final class TransactionId extends Bytes32 implements Comparable<TransactionId> {
 
     /** Thirty-two zero bytes. */

@@ -6,7 +6,7 @@ import dev.rensa.protocol.money.Amount;
 /**
  * Coins that exist from the beginning.
  *
- * @param account who has them
+ * @param account the owner
  * @param amount more than zero
  */
 public record Allocation(PublicKey account, Amount amount) {}

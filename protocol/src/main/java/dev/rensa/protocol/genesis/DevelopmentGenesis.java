@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * The network of a developer's machine. Its one allocation belongs to a key that everybody knows, so a node or a wallet
- * that runs in production refuses it.
+ * The network of a developer's machine. Its one allocation belongs to a publicly known key, so a node or a wallet that
+ * runs in production refuses it.
  *
  * <p>The initial target is what three nodes under the default cap of 20,000 hashes a second meet once in five seconds;
  * the easiest target is what one of them meets alone in that time.

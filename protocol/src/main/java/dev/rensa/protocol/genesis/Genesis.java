@@ -16,24 +16,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All rules of one network. Two nodes talk only if theirs are the same to the byte: the hash of the encoding is block
- * 0's parent, so block 0's hash commits to every field here.
+ * All rules of one network. Two nodes connect only if their rules are identical. The hash of the encoding is block 0's
+ * parent, so block 0's hash commits to every field here.
  *
- * @param name 1 to 64 characters for people
+ * @param name display name of 1 to 64 characters
  * @param addressPrefix human-readable part of addresses, 1 to 16 lower-case letters
- * @param coinSymbol 1 to 12 characters for people
+ * @param coinSymbol 1 to 12 characters
  * @param timestampMillis time of block 0, milliseconds since 1970-01-01 UTC
  * @param easiestTarget no block's target is ever easier (numerically larger)
  * @param initialTarget target of the first blocks, not easier than the easiest
  * @param retargeting how the target moves
  * @param spacingMillis wanted time between blocks, 1 to 86,400,000
  * @param halfLifeMillis ASERT: a lag of this much halves or doubles the target, 1 to 2³¹ − 1
- * @param subsidy new coins a block, before the first halving
+ * @param subsidy new coins per block, before the first halving
  * @param halvingInterval blocks after which the subsidy halves, at least 1
  * @param checkpointInterval heights between state roots, at least 1
- * @param maxBlockBytes most bytes of transactions a block, at most {@link Block#MAX_TRANSACTION_BYTES}
+ * @param maxBlockBytes most bytes of transactions per block, at most {@link Block#MAX_TRANSACTION_BYTES}
  * @param minimumFee least fee of a transaction
- * @param allocations first balances, one an account, in the order of their keys
+ * @param allocations initial balances, one per account, in the order of their keys
  * @param quorum the validators' rules; empty if blocks are mined
  */
 public record Genesis(

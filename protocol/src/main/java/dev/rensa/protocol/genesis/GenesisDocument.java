@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A genesis as people write it: JSON with addresses instead of keys, targets as eight hexadecimal digits of the compact
- * form, amounts as integers of mon. Every field must be there and no other may be: a typing error must not become a
- * network of its own.
+ * A genesis in editable form: JSON with addresses instead of keys, targets as eight hexadecimal digits of the compact
+ * form, amounts as integers of mon. Missing and unknown fields are rejected, so that a typing error cannot create a
+ * different network.
  */
 public record GenesisDocument(
         String name,
@@ -84,7 +84,9 @@ public record GenesisDocument(
                     json,
                     new InvalidGenesisException(
                             "/timestampMillis",
-                            "`timestampMillis` is " + begin + ", more than " + MAX_AHEAD.toDays() + " days ahead of this machine's clock (" + now.truncatedTo(ChronoUnit.SECONDS) + "): no block could be made before that time. Correct it, or the clock"));
+                            "`timestampMillis` is " + begin + ", more than " + MAX_AHEAD.toDays()
+                                    + " days ahead of this machine's clock (" + now.truncatedTo(ChronoUnit.SECONDS)
+                                    + "): no block could be made before that time. Correct it, or the clock"));
         }
         return genesis;
     }

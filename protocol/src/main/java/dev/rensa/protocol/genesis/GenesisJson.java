@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the JSON of a {@link GenesisDocument}. Nothing takes a default: that would make a network of its own. Every
- * refusal names the line.
+ * Reads and writes the JSON of a {@link GenesisDocument}. There are no defaults, because a default could create a
+ * different network. Every error names the line.
  */
 final class GenesisJson {
 

@@ -7,7 +7,7 @@ import dev.rensa.protocol.work.CompactTarget;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The bounds of a genesis, each with the sentence that a person reads who crossed it. */
+/** Validates the fields of a genesis and provides the error messages. */
 final class GenesisRules {
 
     private static final Pattern PREFIX = Pattern.compile("[a-z]{1,16}");

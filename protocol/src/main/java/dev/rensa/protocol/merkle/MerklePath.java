@@ -5,8 +5,8 @@ import dev.rensa.protocol.crypto.Hash;
 import java.util.List;
 
 /**
- * The way from a leaf to the root of a {@link MerkleTree}, which says of each sibling on which side it stands. Another than the
- * right way leads to another root. A {@link MerkleProof} can be changed in its numbers and still hold.
+ * The path from a leaf to the root of a {@link MerkleTree}, with the side of each sibling. Any change to the path gives
+ * a different root. In contrast, a {@link MerkleProof} can stay valid when its numbers change.
  */
 public record MerklePath(List<Step> steps) {
 

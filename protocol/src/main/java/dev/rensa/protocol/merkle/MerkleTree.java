@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The Merkle tree of RFC 6962, section 2.1. Leaves and inner nodes are hashed behind different prefixes, so that neither
+ * The Merkle tree of RFC 6962, section 2.1. Leaves and inner nodes are hashed with different prefixes, so that neither
  * can pose as the other, and no leaf is ever counted twice, so that two lists never share a root.
  */
 public final class MerkleTree {

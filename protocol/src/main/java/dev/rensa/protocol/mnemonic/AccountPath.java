@@ -2,7 +2,7 @@ package dev.rensa.protocol.mnemonic;
 
 import dev.rensa.protocol.crypto.PrivateKey;
 
-/** Where a wallet's accounts lie below its mnemonic: BIP-44 with SLIP-44's coin type of all test coins. */
+/** The derivation path of a wallet's accounts: BIP-44 with SLIP-44's coin type of all test coins. */
 public final class AccountPath {
 
     private static final int PURPOSE = 44 | ExtendedKey.HARDENED;

@@ -10,7 +10,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A private key of BIP-32 with its chain code. It stays out of {@link #toString()}; {@link #close()} wipes it.
+ * A private key of BIP-32 with its chain code. It does not appear in {@link #toString()}; {@link #close()} wipes it.
  *
  * <p>Additions modulo the group order and multiplications are libsecp256k1's, HMAC-SHA512 is the JDK's.
  */

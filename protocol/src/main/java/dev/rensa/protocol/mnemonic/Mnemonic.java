@@ -14,10 +14,11 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Entropy that people can write down: BIP-39 in English. It stays out of {@link #toString()}; {@link #close()} wipes it.
+ * Entropy that people can write down: BIP-39 in English. It does not appear in {@link #toString()}; {@link #close()}
+ * wipes it.
  *
- * <p>The code is ours rather than bitcoinj's: it is these few lines over the JDK's SHA-256 and PBKDF2, checked with the
- * official vectors, where the library would bring Guava, protobuf and a Bitcoin client, and keeps secrets in strings.
+ * <p>This class needs only a few lines on top of the JDK's SHA-256 and PBKDF2, and is tested with the official vectors.
+ * The alternative, bitcoinj, would add Guava, protobuf and a Bitcoin client, and keeps secrets in strings.
  */
 public final class Mnemonic implements AutoCloseable {
 

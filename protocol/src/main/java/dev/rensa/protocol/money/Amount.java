@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /**
  * An amount of money in <i>mon</i> (文), the smallest unit: 1 coin is 100,000,000 mon. Never negative; sums and
- * differences are exact, and what cannot be represented throws {@link ArithmeticException}.
+ * differences are exact, and a result out of range throws {@link ArithmeticException}.
  *
  * @param mon 0 to 2⁶³ − 1
  */

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A quorum of equal votes. One to finalize a block proves that the block and all its ancestors are final.
+ * A quorum of equal votes. A certificate that finalizes a block proves that the block and all its ancestors are final.
  *
  * @param statement what was voted for
  * @param signers bit n for the nth validator of the epoch

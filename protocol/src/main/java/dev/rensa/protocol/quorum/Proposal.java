@@ -3,11 +3,11 @@ package dev.rensa.protocol.quorum;
 import dev.rensa.protocol.block.BlockHeader;
 
 /**
- * What the nonce of a header says on quorum networks.
+ * The meaning of a header's nonce on quorum networks.
  *
  * @param slot in which the block was proposed
- * @param endsEpoch whether the validators change with this block. Receipts need it: a verifier does not see the other headers of
- *     the epoch, and could not tell a wish from a decision
+ * @param endsEpoch whether the validators change with this block. Receipts need it: a verifier does not see the other
+ *     headers of the epoch, and could not distinguish a proposed change from a decided one
  */
 public record Proposal(long slot, boolean endsEpoch) {
 

@@ -7,11 +7,11 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.Sha256;
 
 /**
- * What a vote says.
+ * The content of a vote.
  *
- * @param epoch {@link Validators#epochId}: a vote counts only for the validators that its signer took for the present ones
+ * @param epoch {@link Validators#epochId}: a vote counts only for the validators that its signer considered current
  * @param slot from 1; each slot has one leader
- * @param kind what is said
+ * @param kind the kind of vote
  * @param block the block; 32 zero bytes in a vote to skip
  */
 public record Statement(Hash epoch, long slot, VoteKind kind, BlockHash block) {

@@ -3,7 +3,7 @@ package dev.rensa.protocol.quorum;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.RejectionReason;
 
-/** What a validator says about a slot. On the wire a kind is its {@link #number()}. */
+/** The kinds of votes for a slot. On the wire a kind is its {@link #number()}. */
 public enum VoteKind {
     /** The block is valid and was proposed in this slot. The leader's own vote is its proposal. */
     NOTARIZE(1),

@@ -75,8 +75,7 @@ public record ReceiptDocument(
             throw new InvalidReceiptException("only version " + VERSION + " of receipts is supported");
         }
         if (!document.toJson().equals(text)) {
-            throw new InvalidReceiptException(
-                    "its JSON is not in canonical form: it was changed or reformatted");
+            throw new InvalidReceiptException("its JSON is not in canonical form: it was changed or reformatted");
         }
         return document;
     }

@@ -1,14 +1,11 @@
 /// Receipts: documents that prove offline that a payment is final (docs/protocol.md, section 12).
 ///
-/// **A receipt needs nothing but the genesis document to be verified.** It holds the transaction, the headers that lead
-/// to a
-/// certificate, and one proven header for each change of the validators. The votes name the validators that they are
-/// of, so a
-/// header that only wished for a change cannot be shown as one that made it.
+/// **Verifying a receipt needs only the genesis document.** A receipt contains the transaction, the headers up to a
+/// certificate, and one certified header for each change of the validators. Each vote names its validator set, so a
+/// header that only proposed a change cannot be presented as one that decided it.
 ///
-/// **A receipt has one form.** Another byte, even another space, makes it invalid. So nobody can change what a receipt
-/// seems
-/// to say.
+/// **A receipt has one canonical form.** Any other byte, even a space, makes it invalid. Its apparent content therefore
+/// cannot be changed.
 @NullMarked
 package dev.rensa.protocol.receipt;
 

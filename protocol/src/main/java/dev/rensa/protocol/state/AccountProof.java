@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an account had, provable against a header alone (docs/protocol.md §6). The header at a checkpoint height bears the
- * state root of the block one interval below it; whoever trusts that header needs to trust nobody else.
+ * A proof of an account's state that needs only a header to verify (docs/protocol.md §6). The header at a checkpoint
+ * height contains the state root of the block one interval below it. A verifier has to trust only that header.
  *
- * <p>An account that exists is proved by its leaf and the way up; one that does not, by all accounts of the bucket in which
- * it would lie.
+ * <p>An existing account is proved by its leaf and Merkle path. An absent account is proved by all accounts of the
+ * bucket that would contain it.
  */
 public sealed interface AccountProof {
 

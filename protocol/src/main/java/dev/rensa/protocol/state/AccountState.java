@@ -27,7 +27,8 @@ public record AccountState(PublicKey key, Amount balance, long nextNonce) {
         AccountState account = new AccountState(key, Amount.ofMon(reader.readU63()), reader.readU63());
         if (account.isEmpty()) {
             throw new MalformedException(
-                    RejectionReason.NOT_CANONICAL, "a state must not contain an account without coins and transactions");
+                    RejectionReason.NOT_CANONICAL,
+                    "a state must not contain an account without coins and transactions");
         }
         return account;
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The roots of the 65,536 account buckets of one state, and what follows from them: the state root, and the way to it from
- * any bucket. Immutable; two states share what they have in common, so keeping several is cheap. At most 2 MiB.
+ * The roots of the 65,536 account buckets of one state, and what follows from them: the state root, and the path to it
+ * from any bucket. Immutable; two states share what they have in common, so keeping several is cheap. At most 2 MiB.
  */
 public final class BucketRoots {
 

@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.merkle.MerkleTree;
 import java.util.List;
 
-/** Subtrees of buckets without accounts, which look alike wherever they stand. */
+/** Subtrees of buckets without accounts. Their hashes do not depend on their position. */
 final class EmptySubtrees {
 
     /** Root of a bucket without accounts: the hash of an empty tree. */

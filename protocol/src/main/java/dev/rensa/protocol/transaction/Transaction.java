@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed transfer, version 1. It keeps the bytes it was read from, so that naming, relaying and storing it never
+ * A signed transfer, version 1. It keeps the bytes it was read from, so that hashing, relaying and storing it never
  * encodes it again.
  *
  * <pre>
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *        ver  networkId   sender   nonce   recipient  amount   fee   validUntil   memoLength         signature
  * </pre>
  *
- * <p>Having one of these means that its form is right; whether the signature holds is {@link #isSignedFor}, and whether
- * the chain's state allows it is the node's to say.
+ * <p>An instance is always well-formed. {@link #isSignedFor} checks the signature, and the node checks the transaction
+ * against the chain's state.
  */
 public final class Transaction {
 

@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Sha256;
 import java.util.Arrays;
 
-/** The 32-byte message under a transaction's signature. */
+/** The 32-byte message that a transaction's signature covers. */
 final class TransactionDigest {
 
     private TransactionDigest() {}

@@ -1,6 +1,6 @@
 package dev.rensa.protocol.verdict;
 
-/** Whose matter a rejection is, which decides what happens next. */
+/** The party responsible for a rejection. It determines how the rejection is handled. */
 public enum Fault {
     /** What was sent breaks a rule: never retry it, score the peer that sent it. */
     SENDER,

@@ -1,7 +1,7 @@
 package dev.rensa.protocol.verdict;
 
 /**
- * A reason with a sentence for people: what was wrong, which limit or setting it met, what to do.
+ * A reason with a readable message: what was wrong, which limit or setting applies, and what to do.
  *
  * @param reason the shared code
  * @param detail one or two sentences, without secrets

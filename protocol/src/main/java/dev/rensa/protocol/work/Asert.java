@@ -3,9 +3,9 @@ package dev.rensa.protocol.work;
 import java.math.BigInteger;
 
 /**
- * The difficulty rule: aserti3-2d, which Bitcoin Cash runs since 2020, with its integer arithmetic to the bit (its
+ * The difficulty rule: aserti3-2d, which Bitcoin Cash has used since 2020, with exactly its integer arithmetic (its
  * specification: bitcoincash.org, 2020-11-15-asert). A chain that is one half-life behind its schedule gets twice the
- * target, one that is ahead by as much gets half. The answer depends on the anchor and the tip alone, not on the blocks
+ * target, one that is ahead by as much gets half. The result depends only on the anchor and the tip, not on the blocks
  * between them, so it cannot oscillate and costs the same at every height.
  */
 public final class Asert {

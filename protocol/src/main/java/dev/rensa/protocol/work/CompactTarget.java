@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * significant bytes, of which the first bit is a sign. A block hash, read as an unsigned big-endian number, meets the
  * target when it is not above it.
  *
- * <p>Each target has exactly one encoding: what Bitcoin would merely normalise (a mantissa with needless zeros, bits that
- * fall off its end) is refused here, so that two headers never differ in bytes alone.
+ * <p>Each target has exactly one encoding: what Bitcoin would merely normalise (a mantissa with needless zeros, bits
+ * that fall off its end) is refused here, so that two headers never differ only in their encoding.
  */
 public final class CompactTarget {
 

@@ -3,8 +3,7 @@ package dev.rensa.protocol.work;
 import java.math.BigInteger;
 
 /**
- * The expected number of hashes behind a block, or behind a whole chain of them. Of two chains, the one with more work
- * wins.
+ * The expected number of hashes needed for a block or a whole chain. Of two chains, the one with more work wins.
  *
  * @param value from 0 to 2^256 − 1
  */

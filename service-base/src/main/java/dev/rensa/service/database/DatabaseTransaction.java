@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * Work on a connection of the pool, all or nothing however it ends. The pool switches auto-commit on again when a connection
- * comes back, and JDBC then commits what is open. So a connection returns to the pool only when its transaction is over.
+ * Runs work atomically on a pooled connection. The pool switches auto-commit on again when a connection comes back, and
+ * JDBC then commits what is open. So a connection returns to the pool only when its transaction is over.
  */
 public final class DatabaseTransaction {
 

@@ -33,9 +33,9 @@ import org.jboss.jandex.RecordComponentInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to {@code /q/openapi} what the code says and the scanner does not read: which fields a request or an answer always has,
- * which of them may be null, the form of an event, and the problem document as the schema of every error. Records say it by
- * {@link Nullable} and {@link JsonInclude}.
+ * Adds to {@code /q/openapi} the information that the scanner misses: which fields a request or an answer always has,
+ * which of them may be null, the form of an event, and the problem document as the schema of every error. Records
+ * declare this with {@link Nullable} and {@link JsonInclude}.
  */
 @OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = ContractFilter.AFTER_OTHERS)
 public final class ContractFilter implements OASFilter {

@@ -7,8 +7,8 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 
 /**
- * Rules between the fields of a request, as schemas of what is refused. Generators of clients pass {@code not} over, so the types
- * of released clients stay as they are. A field with null counts as left out.
+ * Rules between the fields of a request, as schemas of the invalid combinations. Client generators ignore {@code not},
+ * so the types of released clients stay as they are. A field with null counts as left out.
  */
 public final class FieldRules {
 

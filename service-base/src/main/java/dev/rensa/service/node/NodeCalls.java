@@ -78,7 +78,8 @@ public final class NodeCalls {
     /** Asks for something that every node has. */
     public <T> T require(Supplier<@Nullable T> call) throws NodeTroubleException {
         return ask(call)
-                .orElseThrow(() -> new NodeTroubleException("the service at " + url + " lacks a path of the node API: is it a node of this version?"));
+                .orElseThrow(() -> new NodeTroubleException(
+                        "the service at " + url + " lacks a path of the node API: is it a node of this version?"));
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.rensa.service.node;
 
 import dev.rensa.protocol.api.Problem;
 
-/** A node refused what it was given, and said why. */
+/** A node rejected a request and gave a reason. */
 public final class NodeRefusalException extends Exception {
 
     private static final long serialVersionUID = 1L;

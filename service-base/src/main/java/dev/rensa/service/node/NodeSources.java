@@ -100,7 +100,8 @@ public final class NodeSources {
 
     private static URI requireBase(String settings, URI url) {
         if (url.getHost() == null || !("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
-            throw new IllegalArgumentException(settings + ".nodes: `" + url + "` is not a node's base address; expected a URL such as http://127.0.0.1:8080");
+            throw new IllegalArgumentException(settings + ".nodes: `" + url
+                    + "` is not a node's base address; expected a URL such as http://127.0.0.1:8080");
         }
         return url;
     }
@@ -115,7 +116,8 @@ public final class NodeSources {
             return new HostPort(name.substring(0, colon), port);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    settings + ".dns-names: `" + name + "` is not host:port; expected a value such as rensa-node.default.svc.cluster.local:8080",
+                    settings + ".dns-names: `" + name
+                            + "` is not host:port; expected a value such as rensa-node.default.svc.cluster.local:8080",
                     e);
         }
     }

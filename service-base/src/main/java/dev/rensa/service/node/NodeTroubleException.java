@@ -1,6 +1,6 @@
 package dev.rensa.service.node;
 
-/** A node did not answer, or answered what cannot be read. The message is a sentence for people. */
+/** A node did not respond, or its response cannot be read. The message is human-readable. */
 public sealed class NodeTroubleException extends Exception permits BelowBaseException {
 
     private static final long serialVersionUID = 1L;

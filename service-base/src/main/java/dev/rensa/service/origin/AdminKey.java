@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/** The key that administrative calls bring. */
+/** The key that administrative calls must present. */
 public final class AdminKey {
 
     private final byte[] expected;

@@ -12,12 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a request comes from, as far as its connection and its headers tell.
+ * Where a request comes from, according to its connection and headers.
  *
  * @param address numeric address that the connection comes from; empty if it is not known
  * @param host name and port under which the service is called (Host, or HTTP/2's :authority); empty if there is neither
  * @param page origin of the web page that makes it (RFC 6454); programs send none
- * @param forwarded whether it says that a proxy passes it on, for somebody elsewhere
+ * @param forwarded whether its headers show that a proxy forwarded it for another client
  */
 public record RequestOrigin(String address, String host, Optional<String> page, boolean forwarded) {
 
