@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,17 +13,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RelayBudgetTest {
 
     private static final int MAX_BLOCK_BYTES = 1 << 20;
+    private static final int BLOCKS = 5;
 
     /** How many transactions' sizes a transaction may cost each node on average, everything included. */
     @ParameterizedTest
     @CsvSource({"3, 1.5", "10, 2.0", "50, 2.5"})
     void shouldCostLittleMoreThanEachTransactionOnce(int nodes, double budget) {
-        World world = new World(Seeds.first(), MAX_BLOCK_BYTES);
+        long seed = Seeds.first();
+        System.out.println("RelayBudgetTest -Dseed=" + seed);
+        Random random = new Random(seed);
+        World world = new World(seed, MAX_BLOCK_BYTES);
         world.network().mesh().latency(5, 80).start();
         world.addNodes(nodes).pinAccounts().runFor(5_000);
         world.traffic().count();
 
-        world.transferEvery(10).mineEvery(4_000).runFor(20_000);
+        // Blocks come at fixed times. Random times may give no block, or two that overtake each other and need
+        // requests.
+        world.transferEvery(10);
+        for (int block = 0; block < BLOCKS; block++) {
+            world.runFor(4_000);
+            world.nodes().get(random.nextInt(nodes)).mine();
+        }
         world.settle();
 
         Traffic traffic = world.traffic();
@@ -41,7 +52,7 @@ class RelayBudgetTest {
     private static void assertRebuilt(Traffic traffic, int nodes) {
         int rebuilt = traffic.of(CompactOutcome.REBUILT);
         int all = rebuilt + traffic.of(CompactOutcome.ASKED) + traffic.of(CompactOutcome.WHOLE);
-        assertThat(all).isGreaterThanOrEqualTo(nodes - 1);
+        assertThat(all).isEqualTo(BLOCKS * (nodes - 1));
         assertThat((double) rebuilt / all).isGreaterThanOrEqualTo(0.95);
     }
 }
