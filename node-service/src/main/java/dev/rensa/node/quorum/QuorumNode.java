@@ -2,25 +2,18 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.CheckedBlock;
-import dev.rensa.node.chain.HeaderTemplate;
-import dev.rensa.node.chain.PreparedBlock;
 import dev.rensa.node.chain.SignatureChecks;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.peer.Message;
 import dev.rensa.node.peer.NodeKey;
 import dev.rensa.node.peer.PeerEvents;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
-import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
@@ -42,9 +35,6 @@ import java.util.random.RandomGenerator;
  */
 public final class QuorumNode implements PeerEvents, ValidatorHost {
 
-    /** How far a block's time may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
-    static final long MAX_FUTURE_MILLIS = 600_000;
-
     /** Certificates that are kept for the headers which a peer sends next. */
     private static final int MAX_OFFERED = 4_096;
 
@@ -57,15 +47,15 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Chain chain;
     private final VotingConsensus consensus;
     private final Mempool mempool;
-    private final SignatureChecks checks;
+    private final ProposalRules blocks;
     private final PeerEvents node;
     private final Consumer<Block> finalBlocks;
     private final PublicKey rewards;
-    private final InstantSource clock;
     private final LongSupplier monotonicMillis;
     private final Timers timers;
     private final long tickMillis;
     private final Proposals proposals;
+    private final OwnVotes own;
     private final Validator validator;
 
     private final Map<PeerLink, CertifiedLink> links = new LinkedHashMap<>();
@@ -73,7 +63,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Map<BlockHash, Long> requested = new HashMap<>();
     private final Ballot ballot;
     private final Evidence evidence;
-    private final StallDetector standstill = new StallDetector();
+    private final StallDetector stalls = new StallDetector();
     private volatile ConsensusRole standing;
 
     /**
@@ -89,12 +79,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      * Clocks.
      *
      * @param clock wall-clock time
-     * @param monotonicMillis a clock that nobody sets
+     * @param monotonicMillis a clock that never goes back
      */
     public record Time(InstantSource clock, LongSupplier monotonicMillis, Timers timers) {}
 
     /**
-     * Wires it.
+     * Creates the consensus of one node.
      *
      * @param storage where this validator's votes are kept
      * @param node everything else that hears of connections and messages
@@ -115,23 +105,23 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
-        this.checks = checks;
+        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time.clock(), time.timers());
         this.node = node;
         this.finalBlocks = finalBlocks;
         this.rewards = self.rewards();
-        this.clock = time.clock();
         this.monotonicMillis = time.monotonicMillis();
         this.timers = time.timers();
         this.tickMillis = Math.clamp(chain.genesis().spacingMillis() / 20, 5, 50);
         this.proposals = new Proposals(mempool, random);
         this.ballot = new Ballot(storage);
         this.evidence = new Evidence(storage);
+        this.own = new OwnVotes(storage);
         this.validator = new Validator(
                 chain.networkHash(),
                 chain.genesis(),
                 self.key(),
                 self.signer(),
-                new OwnVotes(storage),
+                own,
                 consensus.state(),
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
@@ -141,7 +131,18 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /** Starts to take part. Call it once. */
     public void start() {
         validator.start();
+        own.block().filter(this::lacksBody).ifPresent(finalBlocks);
         tick();
+    }
+
+    /**
+     * A crash can leave the header of a final block without its body. The only copies may then be those that
+     * validators stored with their votes.
+     */
+    private boolean lacksBody(Block block) {
+        return !chain.isImporting()
+                && block.header().parent().equals(chain.head().hash())
+                && chain.find(block.hash()).isPresent();
     }
 
     private void tick() {
@@ -158,7 +159,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 validator.isActive(),
                 validator.isVoting(),
                 validator.slot(),
-                standstill.look(nowMillis(), height(), isDue, state.validators(), present));
+                stalls.look(nowMillis(), height(), isDue, state.validators(), present));
     }
 
     private void step() {
@@ -279,6 +280,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             case QuorumMessage.Position position -> {
                 validator.heard(link.key().key(), position);
                 if (!position.isAnswer()) {
+                    sendCertificateOfMissingBlock(link);
                     validator.answerTo(link.key().key(), position).forEach(answer -> send(link, answer));
                     sendPosition(link, true);
                 }
@@ -296,6 +298,15 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 known.remove(known.keySet().iterator().next());
             }
             validator.received(certificate);
+        }
+    }
+
+    /** Another validator may have the body that is missing here, and not know that the block is final. */
+    private void sendCertificateOfMissingBlock(PeerLink link) {
+        if (!isCaughtUp()) {
+            consensus
+                    .certificate(consensus.state().tip())
+                    .ifPresent(certificate -> send(link, new QuorumMessage.Certificates(List.of(certificate))));
         }
     }
 
@@ -339,60 +350,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public Optional<Block> draft(long slot) {
-        if (!chain.isTemplateReady()) {
-            return Optional.empty();
-        }
-        HeaderTemplate template = chain.template(clock.millis());
-        Block block = BlockAssembler.assemble(template, chain.genesis().maxBlockBytes(), mempool, rewards)
-                .block();
-        BlockHeader header = block.header().withNonce(new Proposal(slot, false).toNonce());
-        if (!chain.genesis().isCheckpoint(header.height())) {
-            PublicKey wish = ballot.against(consensus.state().validators());
-            header = header.withStateRoot(Hash.of(wish.toBytes()));
-        }
-        header = header.withNonce(new Proposal(slot, consensus.endsEpoch(consensus.state(), header)).toNonce());
-        return Optional.of(block.withHeader(header));
+        return blocks.draft(slot, rewards, ballot.against(consensus.state().validators()));
     }
 
     @Override
-    public void judge(Block block, PublicKey leader, Consumer<Boolean> whenDone) {
-        checks.check(
-                () -> chain.prepare(block),
-                prepared -> prepared instanceof PreparedBlock.Sound(CheckedBlock checked)
-                        ? checked.block().transactions().stream()
-                                .filter(transaction -> !mempool.contains(transaction.id()))
-                                .toList()
-                        : List.of(),
-                (prepared, valid) -> judge(prepared, valid, whenDone));
-    }
-
-    private void judge(PreparedBlock prepared, boolean[] signatures, Consumer<Boolean> whenDone) {
-        if (!(prepared instanceof PreparedBlock.Sound(CheckedBlock checked)) || !areAll(signatures)) {
-            whenDone.accept(false);
-            return;
-        }
-        BlockHeader header = checked.block().header();
-        if (!header.parent().equals(chain.head().hash())) {
-            return;
-        }
-        if (!chain.isTemplateReady()) {
-            // The state root is still being computed.
-            timers.after(tickMillis, () -> judge(prepared, signatures, whenDone));
-            return;
-        }
-        boolean isInTime = header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS;
-        whenDone.accept(isInTime
-                && consensus.isTruthful(consensus.state(), header)
-                && chain.tryOut(checked, clock.millis()).isEmpty());
-    }
-
-    private static boolean areAll(boolean[] values) {
-        for (boolean value : values) {
-            if (!value) {
-                return false;
-            }
-        }
-        return true;
+    public void judge(Block block, Consumer<Boolean> whenDone) {
+        blocks.judge(block, whenDone);
     }
 
     @Override

@@ -31,17 +31,9 @@ final class SlotVotes {
         return Optional.ofNullable(of(kind).get(validator));
     }
 
-    /**
-     * Counts a valid vote, unless its validator has voted in this way before.
-     *
-     * @return an earlier vote of the same validator that contradicts it
-     */
-    Optional<Vote> add(Vote vote) {
+    /** Counts a valid vote, unless its validator has cast one of this kind before. */
+    void add(Vote vote) {
         VoteKind kind = vote.statement().kind();
-        Optional<Vote> contradiction = votes.values().stream()
-                .flatMap(counted -> Optional.ofNullable(counted.get(vote.validator())).stream())
-                .filter(vote::contradicts)
-                .findFirst();
         if (of(kind).putIfAbsent(vote.validator(), vote) == null && !certificates.containsKey(kind)) {
             List<Vote> equal = of(kind).values().stream()
                     .filter(other -> other.statement().equals(vote.statement()))
@@ -50,7 +42,6 @@ final class SlotVotes {
                 certificates.put(kind, Certificate.of(equal, validators));
             }
         }
-        return contradiction;
     }
 
     /** Takes a valid certificate. */

@@ -53,11 +53,10 @@ final class Slots {
         return slots.computeIfAbsent(slot, _ -> new SlotVotes(validators));
     }
 
-    /** Counts a valid vote of an open slot; returns an earlier one that contradicts it. */
-    Optional<Vote> add(Vote vote) {
-        Optional<Vote> contradiction = at(vote.statement().slot()).add(vote);
+    /** Counts a valid vote of an open slot. */
+    void add(Vote vote) {
+        at(vote.statement().slot()).add(vote);
         moveOn();
-        return contradiction;
     }
 
     /** Takes a valid certificate of an open slot. */

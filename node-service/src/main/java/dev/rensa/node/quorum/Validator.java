@@ -26,21 +26,9 @@ import java.util.function.Function;
  */
 final class Validator {
 
-    /** How long a leader may take, at first. */
-    static final long TIMEOUT_MILLIS = 2_000;
-
-    /** Timeouts grow while no block becomes final, up to this. */
-    static final long MAX_TIMEOUT_MILLIS = 5_000;
-
-    /** How long a leader waits for the votes that make a notarized block final, before it proposes the block again. */
-    static final long FINALITY_WAIT_MILLIS = 500;
-
-    /** How often votes are repeated while nothing moves. */
-    static final long REPEAT_MILLIS = 1_000;
-
     private final BlockHash networkHash;
-    private final long spacingMillis;
-    private final long heartbeatMillis;
+    private final SlotTimer timer;
+    private final RecentVotes recent;
     private final Function<Statement, Vote> signer;
     private final PublicKey self;
     private final OwnVotes own;
@@ -59,11 +47,6 @@ final class Validator {
     private boolean mayVote;
     private boolean isHalted;
     private boolean isSilent;
-
-    private long slotSinceMillis;
-    private long workSinceMillis = -1;
-    private long lastBlockMillis;
-    private long repeatedMillis;
 
     /** A proposed block. */
     private static final class Candidate {
@@ -88,8 +71,8 @@ final class Validator {
             ValidatorHost node,
             ValidatorEvents events) {
         this.networkHash = networkHash;
-        this.spacingMillis = genesis.spacingMillis();
-        this.heartbeatMillis = genesis.quorum().orElseThrow().heartbeatMillis();
+        this.timer = new SlotTimer(genesis, node::nowMillis);
+        this.recent = new RecentVotes(networkHash, events);
         this.self = self;
         this.signer = signer;
         this.own = own;
@@ -99,11 +82,9 @@ final class Validator {
         this.epoch = epoch;
         this.epochId = epoch.epochId();
         this.slots = new Slots(epoch.validators(), epoch.tip(), epoch.tipSlot());
-        this.lastBlockMillis = node.nowMillis();
-        this.slotSinceMillis = node.nowMillis();
     }
 
-    /** Takes up what this validator said before its process ended. Call it once. */
+    /** Restores the votes that this validator cast before its process ended. Call it once. */
     void start() {
         own.forgetUpTo(epoch.tipSlot());
         own.all().stream()
@@ -129,7 +110,7 @@ final class Validator {
         return isActive() && mayVote && !isHalted && !isSilent && slots.current() >= own.fromSlot();
     }
 
-    /** Whether it neither votes nor proposes, nor tells where it stands. Others then count it as absent. */
+    /** Whether it neither votes nor proposes, nor reports its position. Others then count it as absent. */
     boolean isSilent() {
         return isSilent;
     }
@@ -163,20 +144,16 @@ final class Validator {
         }
         later.forEach(slots::add);
         own.forgetUpTo(reached.tipSlot());
+        recent.finalized(reached.tipSlot());
         if (isNewBlock) {
             Candidate candidate = candidates.get(reached.tip());
-            lastBlockMillis = candidate == null ? node.nowMillis() : candidate.seenMillis;
+            timer.blockProposedAt(candidate == null ? node.nowMillis() : candidate.seenMillis);
             candidates.clear();
         }
-        slotChanged();
+        timer.slotChanged();
     }
 
-    private void slotChanged() {
-        slotSinceMillis = node.nowMillis();
-        workSinceMillis = -1;
-    }
-
-    /** A validator tells where it stands. */
+    /** Records the position that another validator reports. */
     void heard(PublicKey validator, QuorumMessage.Position position) {
         if (validators().contains(validator) && !validator.equals(self)) {
             if (position.isAnswer()) {
@@ -210,7 +187,10 @@ final class Validator {
         if (isNew && certificate.isValid(validators(), networkHash)) {
             long before = slots.current();
             slots.add(certificate);
+            certificate.votes(validators()).forEach(recent::add);
             moved(before);
+        } else {
+            certificate.votes(validators()).forEach(recent::compare);
         }
     }
 
@@ -220,6 +200,9 @@ final class Validator {
         if (!statement.epoch().equals(epochId)
                 || !slots.isOpen(statement.slot())
                 || !validators().contains(vote.validator())) {
+            if (recent.compare(vote) && vote.validator().equals(self)) {
+                receivedOwn(vote);
+            }
             return;
         }
         boolean isKnown = slots.at(statement.slot())
@@ -247,7 +230,8 @@ final class Validator {
 
     private void count(Vote vote) {
         long before = slots.current();
-        slots.add(vote).ifPresent(earlier -> events.evidence(/* one= */ earlier, /* other= */ vote));
+        slots.add(vote);
+        recent.add(vote);
         moved(before);
     }
 
@@ -258,7 +242,7 @@ final class Validator {
             }
         }
         if (slots.current() != before) {
-            slotChanged();
+            timer.slotChanged();
         }
     }
 
@@ -270,7 +254,7 @@ final class Validator {
         }
         Candidate candidate = new Candidate(block, node.nowMillis());
         candidates.put(hash, candidate);
-        node.judge(block, validators().leader(Proposal.of(block.header()).slot()), isValid -> {
+        node.judge(block, isValid -> {
             if (candidates.get(hash) == candidate) {
                 candidate.isValid = isValid;
                 step();
@@ -373,11 +357,11 @@ final class Validator {
         Optional<BlockHash> undecided = slots.undecided();
         long now = node.nowMillis();
         if (undecided.isPresent()) {
-            return now - slotSinceMillis < FINALITY_WAIT_MILLIS ? Optional.empty() : undecided.filter(this::isValid);
+            return timer.mayProposeAgain() ? undecided.filter(this::isValid) : Optional.empty();
         }
-        // Somebody who skips this slot has work that this node does not know of.
+        // A validator that skips this slot has work that this node does not know of.
         boolean isWanted = node.hasWork() || slots.at(slots.current()).count(VoteKind.SKIP) > 0;
-        boolean isTime = (now - lastBlockMillis >= spacingMillis && isWanted) || isHeartbeatDue();
+        boolean isTime = (timer.mayProposeNewBlock() && isWanted) || timer.isHeartbeatDue();
         return (isTime ? node.draft(slots.current()) : Optional.<Block>empty()).map(block -> {
             Candidate candidate = new Candidate(block, now);
             candidate.isValid = true;
@@ -414,50 +398,30 @@ final class Validator {
         return candidate != null && candidate.isValid;
     }
 
-    private boolean isHeartbeatDue() {
-        return node.nowMillis() - lastBlockMillis >= heartbeatMillis;
-    }
-
     /** Whether there is something to decide, so that the leader is waited for. */
     private boolean isBusy() {
         return node.hasWork()
-                || isHeartbeatDue()
+                || timer.isHeartbeatDue()
                 || slots.undecided().isPresent()
                 || slots.at(slots.current()).count(VoteKind.NOTARIZE) > 0
                 || slots.at(slots.current()).count(VoteKind.SKIP) > 0;
     }
 
     private boolean isOverdue() {
-        long now = node.nowMillis();
-        long slot = slots.current();
         if (!isBusy()) {
-            workSinceMillis = -1;
+            timer.idle();
             return false;
         }
-        if (workSinceMillis < 0) {
-            workSinceMillis = now;
-        }
-        if (slots.at(slot).count(VoteKind.SKIP) > validators().tolerated()) {
-            return true;
-        }
-        long begin = slots.undecided().isPresent()
-                ? workSinceMillis
-                : Math.max(workSinceMillis, lastBlockMillis + spacingMillis);
+        long slot = slots.current();
         PublicKey leader = validators().leader(slot);
-        if (!leader.equals(self) && attendance.isAbsent(leader, slot, validators())) {
-            return now >= begin;
-        }
-        long passed = slot - slots.finalSlot() - 1;
-        long timeout = Math.min(MAX_TIMEOUT_MILLIS, TIMEOUT_MILLIS + passed * TIMEOUT_MILLIS / 4);
-        return now >= begin + timeout;
+        return timer.hasExpired(slots, !leader.equals(self) && attendance.isAbsent(leader, slot, validators()))
+                || slots.at(slot).count(VoteKind.SKIP) > validators().tolerated();
     }
 
-    /** Messages may get lost: says again what it said, while others may wait for it. */
+    /** Repeats position and votes while there is no progress, because messages may be lost. */
     private void repeat() {
-        long now = node.nowMillis();
         boolean isWaiting = isActive() && !isSilent && (!mayVote || isBusy());
-        if (isWaiting && now - Math.max(repeatedMillis, slotSinceMillis) >= REPEAT_MILLIS) {
-            repeatedMillis = now;
+        if (isWaiting && timer.takeRepetition()) {
             node.broadcast(position(false));
             // The votes of others, too: not all validators may be connected to each other.
             List<Vote> votes = slots.votesAfter(slots.finalSlot());

@@ -2,7 +2,6 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,7 +26,7 @@ interface ValidatorHost {
      *
      * @param whenDone whether it is valid; called once, later or within this call, and never if the head moves meanwhile
      */
-    void judge(Block block, PublicKey leader, Consumer<Boolean> whenDone);
+    void judge(Block block, Consumer<Boolean> whenDone);
 
     void broadcast(QuorumMessage message);
 

@@ -37,13 +37,13 @@ final class VotingPermit {
         answers.put(validator, position);
     }
 
-    /** Somebody sent a valid vote of this validator. */
+    /** A peer sent a valid vote of this validator. */
     void heardOwnVote(long slot) {
         heardSlot = Math.max(heardSlot, slot);
     }
 
     /**
-     * The slot from which on it may vote; empty as long as too few others have told where they stand.
+     * The slot from which on it may vote; empty as long as too few others have reported their positions.
      *
      * @param height of the newest final block here
      * @param current the first slot that is not decided, as far as is known here
@@ -58,11 +58,9 @@ final class VotingPermit {
         if (isComplete) {
             return OptionalLong.of(0);
         }
-        // This validator can have voted in slot s + 1 at most, where s was decided by the votes of quorum − 1 others.
-        // At least
-        // quorum − 1 − tolerated of them are honest and had reached s. So many others must be caught up with that one
-        // of these
-        // is among them.
+        // This validator can have voted in slot s + 1 at most, where quorum − 1 others decided s.
+        // At least quorum − 1 − tolerated of them are honest and had reached s.
+        // It must catch up with so many validators that one of these is among them.
         long reached = answers.values().stream()
                 .filter(answer -> answer.height() <= height && answer.slot() <= current)
                 .count();

@@ -1,9 +1,8 @@
 /// The consensus of quorum networks: named validators agree on one block after another by votes (docs/protocol.md §11).
 ///
 /// **The protocol is Simplex** (Chan and Pass, TCC 2023), with one difference. A validator does not build a new block
-/// on
-/// a block that is notarized and not yet final. It proposes the same block again. So at most one block is undecided at
-/// any time, every proposal is judged on the accounts of the newest final block, and no undo of blocks is needed.
+/// on a block that is notarized and not yet final. It proposes the same block again. So at most one block is undecided
+/// at any time, every proposal is judged on the accounts of the newest final block, and no undo of blocks is needed.
 /// Proposing a block again has the same effect on the votes as an empty block on top of it.
 ///
 /// **The rest of the node sees only final blocks.** {@link dev.rensa.node.quorum.QuorumNode} stands between the

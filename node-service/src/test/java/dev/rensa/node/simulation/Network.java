@@ -156,9 +156,16 @@ final class Network {
         world.schedule().after(REDIAL_MILLIS + random.nextLong(200), this::redial);
     }
 
+    /** A node keeps one link per key, so it reaches either a validator or its clone. */
+    private static boolean leadsToKey(Connection connection, SimulatedNode from, SimulatedNode to) {
+        return connection.touches(from)
+                && (connection.dialer().key().equals(to.key())
+                        || connection.listener().key().equals(to.key()));
+    }
+
     private void dial(SimulatedNode from, SimulatedNode to) {
-        boolean possible = from != to && from.isUp() && to.isUp() && canTalk(from, to);
-        if (possible && connections.stream().noneMatch(c -> c.joins(from, to))) {
+        boolean possible = !from.key().equals(to.key()) && from.isUp() && to.isUp() && canTalk(from, to);
+        if (possible && connections.stream().noneMatch(c -> leadsToKey(c, from, to) || leadsToKey(c, to, from))) {
             connections.add(new Connection(world, from, to));
         }
     }

@@ -19,7 +19,7 @@ import java.util.function.LongFunction;
  */
 final class Seeds {
 
-    private static final int COUNT = Integer.getInteger("simulation.seeds", 14);
+    private static final int USUAL_COUNT = 14;
 
     private Seeds() {}
 
@@ -29,17 +29,17 @@ final class Seeds {
     }
 
     static void play(BiConsumer<World, Random> story) {
-        play(World::new, story);
+        play(USUAL_COUNT, World::new, story);
     }
 
     /** Plays a story on networks that agree by the votes of so many validators. */
     static void playValidators(int count, BiConsumer<World, Random> story) {
-        play(seed -> World.ofValidators(seed, count), story);
+        play(USUAL_COUNT, seed -> World.ofValidators(seed, count), story);
     }
 
-    private static void play(LongFunction<World> worlds, BiConsumer<World, Random> story) {
+    static void play(int usualCount, LongFunction<World> worlds, BiConsumer<World, Random> story) {
         long first = first();
-        int count = Long.getLong("seed") == null ? COUNT : 1;
+        int count = Long.getLong("seed") == null ? Integer.getInteger("simulation.seeds", usualCount) : 1;
         System.out.println("seeds " + first + " to " + (first + count - 1));
         AtomicLong next = new AtomicLong(first);
         int players = Math.min(count, Runtime.getRuntime().availableProcessors());

@@ -59,6 +59,7 @@ final class SimulatedNode implements NodeListener {
 
     private final World world;
     private final int index;
+    private final PrivateKey secret;
     private final NodeKey key;
     private FaultyStorage storage = new FaultyStorage(new InMemoryStorage());
     private long skewMillis;
@@ -89,17 +90,24 @@ final class SimulatedNode implements NodeListener {
     private int refusedBranches;
     private boolean up;
 
-    /** Whether the lab has let its validator lie. */
-    private boolean hasLied;
+    /** Whether the lab has made its validator lie, or another node has its key. */
+    private boolean mayContradictItself;
 
     /** The canonical chain as its changes tell it. */
     private final List<BlockHash> told = new ArrayList<>();
 
     SimulatedNode(
-            World world, int index, long skewMillis, Mischief mischief, boolean joinsFromSnapshot, Random random) {
+            World world,
+            int index,
+            PrivateKey secret,
+            long skewMillis,
+            Mischief mischief,
+            boolean joinsFromSnapshot,
+            Random random) {
         this.world = world;
         this.index = index;
-        this.key = new NodeKey(keyOf(index).publicKey());
+        this.secret = secret;
+        this.key = new NodeKey(secret.publicKey());
         this.skewMillis = skewMillis;
         this.mischief = mischief;
         this.joinsFromSnapshot = joinsFromSnapshot;
@@ -175,15 +183,18 @@ final class SimulatedNode implements NodeListener {
     }
 
     private QuorumNode.Self self() {
-        PrivateKey secret = keyOf(index);
         return new QuorumNode.Self(
                 secret.publicKey(), statement -> Vote.sign(statement, chain.networkHash(), secret), Money.miner(index));
     }
 
     /** Orders its lab to let its validator lie, or to end that. */
     void behave(ValidatorBehaviour behaviour) {
-        hasLied |= behaviour == ValidatorBehaviour.TWO_FACED;
+        mayContradictItself |= behaviour == ValidatorBehaviour.TWO_FACED;
         run(() -> validatorLab.orElseThrow().behave(behaviour));
+    }
+
+    void markAsCloned() {
+        mayContradictItself = true;
     }
 
     List<PublicKey> validators() {
@@ -403,7 +414,7 @@ final class SimulatedNode implements NodeListener {
     }
 
     boolean isHonest() {
-        return mischief.isNone() && !hasLied;
+        return mischief.isNone() && !mayContradictItself;
     }
 
     Mischief mischief() {

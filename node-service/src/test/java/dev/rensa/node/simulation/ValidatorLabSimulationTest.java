@@ -50,9 +50,8 @@ class ValidatorLabSimulationTest {
         });
     }
 
-    /** After the split each half ignores the votes of the other, so a node may have evidence against one liar or none. */
     @Test
-    void shouldLoseSafetyAndNameNobodyHonestWhenTwoOfFourLie() {
+    void shouldLoseSafetyAndNameBothLiarsWhenTwoOfFourLie() {
         Seeds.playValidators(4, (world, random) -> {
             begin(world, 4);
             // Two honest validators of different parity see different blocks.
@@ -66,7 +65,9 @@ class ValidatorLabSimulationTest {
             world.runFor(60_000);
 
             assertThat(world.hasContradictingFinalBlocks()).isTrue();
-            assertThat(world.accused()).isSubsetOf(keyOf(liars.get(0)), keyOf(liars.get(1)));
+            assertThat(world.honest())
+                    .allSatisfy(node -> assertThat(accusedBy(node))
+                            .containsExactlyInAnyOrder(keyOf(liars.get(0)), keyOf(liars.get(1))));
         });
     }
 

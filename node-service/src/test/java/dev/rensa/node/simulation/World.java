@@ -58,6 +58,9 @@ final class World {
     /** Validators that contradicted themselves. */
     private final Set<PublicKey> accused = new HashSet<>();
 
+    /** Validators that saw their key vote elsewhere. */
+    private final Set<SimulatedNode> halted = new HashSet<>();
+
     private long slowestFinalityMillis;
 
     World(long seed) {
@@ -116,6 +119,7 @@ final class World {
                 if (node.isHonest()) {
                     throw new AssertionError(node + " sees its key used elsewhere: " + vote);
                 }
+                halted.add(node);
             }
 
             @Override
@@ -159,6 +163,10 @@ final class World {
         return accused;
     }
 
+    Set<SimulatedNode> halted() {
+        return halted;
+    }
+
     long slowestFinalityMillis() {
         return slowestFinalityMillis;
     }
@@ -172,10 +180,23 @@ final class World {
         return addNode(Mischief.NONE, true);
     }
 
+    /** A second node with the key of another one. Together they count as one malicious validator. */
+    SimulatedNode addClone(SimulatedNode original) {
+        SimulatedNode clone = addNode(SimulatedNode.keyOf(original.index()), Mischief.NONE, false);
+        original.markAsCloned();
+        clone.markAsCloned();
+        return clone;
+    }
+
     private SimulatedNode addNode(Mischief mischief, boolean joinsFromSnapshot) {
+        return addNode(SimulatedNode.keyOf(nodes.size()), mischief, joinsFromSnapshot);
+    }
+
+    private SimulatedNode addNode(PrivateKey key, Mischief mischief, boolean joinsFromSnapshot) {
         SimulatedNode node = new SimulatedNode(
                 this,
                 nodes.size(),
+                key,
                 random.nextInt(-2_000, 2_001),
                 mischief,
                 joinsFromSnapshot,
@@ -275,6 +296,7 @@ final class World {
         busy = false;
         network.heal();
         network.fullLinks(0);
+        nodes.forEach(node -> node.storage().repair());
         nodes.stream().filter(node -> !node.isUp()).forEach(SimulatedNode::start);
         long begin = schedule.nowMillis();
         long height = highest();

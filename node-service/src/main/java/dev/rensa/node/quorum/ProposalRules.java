@@ -1,0 +1,111 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.CheckedBlock;
+import dev.rensa.node.chain.HeaderTemplate;
+import dev.rensa.node.chain.PreparedBlock;
+import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.mempool.Mempool;
+import dev.rensa.node.mining.BlockAssembler;
+import dev.rensa.node.peer.Timers;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Proposal;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Makes the blocks that this validator proposes, and validates those of the others. Writer thread only. */
+final class ProposalRules {
+
+    /** How far a block's time may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
+    private static final long MAX_FUTURE_MILLIS = 600_000;
+
+    private static final long ROOT_POLL_MILLIS = 5;
+
+    private final Chain chain;
+    private final VotingConsensus consensus;
+    private final Mempool mempool;
+    private final SignatureChecks checks;
+    private final InstantSource clock;
+    private final Timers timers;
+
+    ProposalRules(
+            Chain chain,
+            VotingConsensus consensus,
+            Mempool mempool,
+            SignatureChecks checks,
+            InstantSource clock,
+            Timers timers) {
+        this.chain = chain;
+        this.consensus = consensus;
+        this.mempool = mempool;
+        this.checks = checks;
+        this.clock = clock;
+        this.timers = timers;
+    }
+
+    /**
+     * A new block on top of the head; empty while the state root is being computed.
+     *
+     * @param ballot the validator to add or remove, or the zero key
+     */
+    Optional<Block> draft(long slot, PublicKey rewards, PublicKey ballot) {
+        if (!chain.isTemplateReady()) {
+            return Optional.empty();
+        }
+        HeaderTemplate template = chain.template(clock.millis());
+        Block block = BlockAssembler.assemble(template, chain.genesis().maxBlockBytes(), mempool, rewards)
+                .block();
+        BlockHeader header = block.header().withNonce(new Proposal(slot, false).toNonce());
+        if (!chain.genesis().isCheckpoint(header.height())) {
+            header = header.withStateRoot(Hash.of(ballot.toBytes()));
+        }
+        header = header.withNonce(new Proposal(slot, consensus.endsEpoch(consensus.state(), header)).toNonce());
+        return Optional.of(block.withHeader(header));
+    }
+
+    /** See {@link ValidatorHost#judge}. */
+    void judge(Block block, Consumer<Boolean> whenDone) {
+        checks.check(
+                () -> chain.prepare(block),
+                prepared -> prepared instanceof PreparedBlock.Sound(CheckedBlock checked)
+                        ? checked.block().transactions().stream()
+                                .filter(transaction -> !mempool.contains(transaction.id()))
+                                .toList()
+                        : List.of(),
+                (prepared, valid) -> judge(prepared, valid, whenDone));
+    }
+
+    private void judge(PreparedBlock prepared, boolean[] signatures, Consumer<Boolean> whenDone) {
+        if (!(prepared instanceof PreparedBlock.Sound(CheckedBlock checked)) || !areAll(signatures)) {
+            whenDone.accept(false);
+            return;
+        }
+        BlockHeader header = checked.block().header();
+        if (!header.parent().equals(chain.head().hash())) {
+            return;
+        }
+        if (!chain.isTemplateReady()) {
+            // The state root is still being computed.
+            timers.after(ROOT_POLL_MILLIS, () -> judge(prepared, signatures, whenDone));
+            return;
+        }
+        boolean isInTime = header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS;
+        whenDone.accept(isInTime
+                && consensus.isTruthful(consensus.state(), header)
+                && chain.tryOut(checked, clock.millis()).isEmpty());
+    }
+
+    private static boolean areAll(boolean[] values) {
+        for (boolean value : values) {
+            if (!value) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
