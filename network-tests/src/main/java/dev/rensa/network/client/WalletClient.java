@@ -28,7 +28,27 @@ public final class WalletClient {
 
     /** Makes a wallet with a fresh mnemonic. */
     public WalletAccount create(String label) {
-        JsonNode wallet = http.post("/wallets", Map.of("label", label), Map.of(), JsonNode.class);
+        return account(http.post("/wallets", Map.of("label", label), Map.of(), JsonNode.class));
+    }
+
+    /** The oldest wallet with this label that can pay, or a new one. */
+    public WalletAccount findOrCreate(String label) {
+        for (int offset = 0; ; offset += PAGE) {
+            JsonNode page = http.get("/wallets?limit=" + PAGE + "&offset=" + offset, JsonNode.class)
+                    .path("wallets");
+            for (JsonNode wallet : page) {
+                if (wallet.path("label").asText().equals(label)
+                        && !wallet.path("watchOnly").asBoolean()) {
+                    return account(wallet);
+                }
+            }
+            if (page.size() < PAGE) {
+                return create(label);
+            }
+        }
+    }
+
+    private static WalletAccount account(JsonNode wallet) {
         return new WalletAccount(
                 wallet.path("id").asText(), wallet.path("address").asText());
     }

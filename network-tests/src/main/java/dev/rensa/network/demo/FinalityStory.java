@@ -29,6 +29,9 @@ final class FinalityStory {
     private WalletAccount b = WalletAccount.NONE;
     private String transaction = "";
 
+    /** What B has left from earlier runs. */
+    private Amount savings = Amount.ZERO;
+
     FinalityStory(Stage stage) {
         this.stage = stage;
         this.narrator = stage.narrator();
@@ -42,19 +45,23 @@ final class FinalityStory {
                 new Step("The validators signed for it", this::showVotes),
                 new Step("One node is killed without warning", stage::killVictim),
                 new Step("The others go on: B gives half a coin back", this::payHalfACoinBack),
-                new Step("The killed node returns and catches up", () -> stage.bringVictimBack(b, HALF_A_COIN)));
+                new Step(
+                        "The killed node returns and catches up",
+                        () -> stage.bringVictimBack(b, savings.plus(HALF_A_COIN))));
     }
 
     private void fund() {
-        a = stage.wallet().create("A of the demo");
-        b = stage.wallet().create("B of the demo");
+        a = stage.wallet().findOrCreate("A of the demo");
+        b = stage.wallet().findOrCreate("B of the demo");
+        savings = Stage.balance(stage.first(), b);
+        Amount funded = Stage.balance(stage.first(), a).plus(TWO_COINS);
         stage.wallet().drip(a.address(), TWO_COINS.mon());
         Duration taken = await(
                 Stage.GOSSIP_LIMIT,
                 () -> stage.nodes().stream()
-                        .allMatch(node -> Stage.balance(node, a).equals(TWO_COINS)),
+                        .allMatch(node -> Stage.balance(node, a).equals(funded)),
                 () -> "The coins are not on every node");
-        narrator.say("Every node says after %s: A has %s", inSeconds(taken), Stage.coins(TWO_COINS));
+        narrator.say("Every node says after %s: A has %s", inSeconds(taken), Stage.coins(funded));
     }
 
     private void payAndWait(WalletAccount from, WalletAccount to, Amount amount, List<NodeClient> among) {
@@ -102,8 +109,8 @@ final class FinalityStory {
     private void payHalfACoinBack() {
         payAndWait(b, a, HALF_A_COIN, stage.survivors());
         for (NodeClient node : stage.survivors()) {
-            stage.checkBalance(node, b, HALF_A_COIN);
+            stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
         }
-        narrator.say("%s say: B has %s", Stage.names(stage.survivors()), Stage.coins(HALF_A_COIN));
+        narrator.say("%s say: B has %s", Stage.names(stage.survivors()), Stage.coins(savings.plus(HALF_A_COIN)));
     }
 }

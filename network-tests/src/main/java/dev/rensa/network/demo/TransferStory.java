@@ -43,6 +43,9 @@ final class TransferStory {
     private Amount fee = Amount.ZERO;
     private String transaction = "";
 
+    /** What B has left from earlier runs. */
+    private Amount savings = Amount.ZERO;
+
     TransferStory(Stage stage) {
         this.stage = stage;
         this.nodes = stage.nodes();
@@ -53,10 +56,10 @@ final class TransferStory {
         return List.of(
                 new Step("The nodes are one network", this::meet),
                 new Step("A and B get wallets", this::createWallets),
-                new Step("A mines its first coin", this::mineForA),
+                new Step("A earns a coin by mining", this::mineForA),
                 new Step("A pays one coin to B, and every node receives it", this::payOneCoin),
                 new Step("The same block contains it on every node", this::mineThePayment),
-                new Step("B has one coin on every node", this::readBalances),
+                new Step("B has received the coin on every node", this::readBalances),
                 new Step("One node is killed without warning", stage::killVictim),
                 new Step("Without it, B gives half a coin back", this::payHalfACoinBack),
                 new Step("The killed node returns and catches up", this::bringItBack));
@@ -86,8 +89,8 @@ final class TransferStory {
     }
 
     private void createWallets() {
-        a = stage.wallet().create("A of the demo");
-        b = stage.wallet().create("B of the demo");
+        a = stage.wallet().findOrCreate("A of the demo");
+        b = stage.wallet().findOrCreate("B of the demo");
         narrator.say("A  %s", a.address());
         narrator.say("B  %s", b.address());
     }
@@ -98,11 +101,13 @@ final class TransferStory {
         long needed = COIN.plus(fee).mon();
 
         int blocks = 0;
-        while (Stage.balance(stage.first(), a).mon() < needed) {
+        // The first block also mines what an interrupted run left in the mempool.
+        while (blocks == 0 || Stage.balance(stage.first(), a).mon() < needed) {
             check(blocks < MAX_BLOCKS_FOR_A, "%d blocks did not earn A a coin; the subsidy is too small", blocks);
             stage.first().mine(1, a.address());
             blocks++;
         }
+        savings = Stage.balance(stage.first(), b);
         Amount earned = Stage.balance(stage.first(), a);
 
         Duration taken = await(
@@ -135,8 +140,8 @@ final class TransferStory {
 
     private void readBalances() {
         for (NodeClient node : nodes) {
-            stage.checkBalance(node, b, COIN);
-            narrator.say("%s says: B has %s", node, Stage.coins(COIN));
+            stage.checkBalance(node, b, savings.plus(COIN));
+            narrator.say("%s says: B has %s", node, Stage.coins(savings.plus(COIN)));
         }
     }
 
@@ -149,7 +154,7 @@ final class TransferStory {
                 () -> "The transaction is not in every mempool that is left");
         String block = mineTransaction(stage.survivors());
         for (NodeClient node : stage.survivors()) {
-            stage.checkBalance(node, b, HALF_A_COIN);
+            stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
         }
         // The killed node mines as soon as it is back; so far behind, it cannot get ahead before it has seen the
         // others.
@@ -157,11 +162,11 @@ final class TransferStory {
         stage.agree(stage.survivors());
         narrator.say(
                 "%s agree on block %s and %d on top of it: B has %s",
-                Stage.names(stage.survivors()), block, BLOCKS_ON_TOP, Stage.coins(HALF_A_COIN));
+                Stage.names(stage.survivors()), block, BLOCKS_ON_TOP, Stage.coins(savings.plus(HALF_A_COIN)));
     }
 
     private void bringItBack() {
-        stage.bringVictimBack(b, HALF_A_COIN);
+        stage.bringVictimBack(b, savings.plus(HALF_A_COIN));
     }
 
     /** Mines a block and waits until these nodes have it, with the transaction in it. Returns its hash. */

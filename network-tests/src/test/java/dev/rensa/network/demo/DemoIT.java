@@ -47,7 +47,7 @@ class DemoIT {
                         "Every step held");
 
         var second = rensa.run("demo");
-        assertThat(second.output()).contains("Every step held");
+        assertThat(second.output()).as("the same wallets again").contains("B has 1.5 coins", "Every step held");
         assertThat(second.exitCode()).isZero();
 
         var status = rensa.run("status");
