@@ -53,7 +53,7 @@ class WalletPageIT {
                 Page page = browser.page();
                 String address = makeWallet(page);
                 earn(page, network.nodes().getFirst().client(), address);
-                pay(page, guest.address(), network.nodes().getLast().client());
+                pay(page, guest, network.nodes().getLast().client());
 
                 page.navigate("/#/wallets/" + guest.wallet());
                 Locator received = page.locator("[data-part=history] li");
@@ -76,7 +76,7 @@ class WalletPageIT {
     private static String makeWallet(Page page) {
         page.navigate("/#/new");
         page.getByLabel("Name").fill("Tea house");
-        button(page, "Make the wallet").click();
+        button(page, "Create wallet").click();
         assertThat(page.locator(".words li")).hasCount(12);
         List<String> words = page.locator(".words li").allTextContents();
         button(page, "I have written them down").click();
@@ -103,20 +103,25 @@ class WalletPageIT {
     }
 
     /** Sends from the page; a node that the wallet may not have asked mines it. */
-    private static void pay(Page page, String recipient, NodeClient node) {
+    private static void pay(Page page, WalletAccount guest, NodeClient node) {
         page.getByText("Send", new Page.GetByTextOptions().setExact(true)).click();
-        page.getByLabel("Recipient").fill(recipient);
+        page.getByLabel("Recipient").fill("Guest");
         page.getByLabel("Amount").fill("1.5");
         page.getByLabel("Memo").fill("two cups of sencha");
         button(page, "Review").click();
         button(page, "Send now").click();
         Locator state = page.locator("h1 .chip");
-        assertThat(state).hasText("waits for a block");
+        assertThat(state).hasText("pending");
         Await.until(
                 node + " has heard of the payment",
                 BOUND,
                 () -> node.mempool().toString(),
                 () -> node.mempool().pending() == 1);
+        String transfer = page.url();
+        page.navigate("/#/wallets/" + guest.wallet());
+        assertThat(page.locator(".incoming")).hasText("+1.5 RNS on the way");
+        assertThat(page.locator("[data-part=history] li")).containsText("from Tea house");
+        page.navigate(transfer);
         node.mine(1);
         assertThat(state).hasText("mined, 1 of 3");
         node.mine(2);

@@ -5,6 +5,7 @@ import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.transfer.Acceptance;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -59,6 +60,7 @@ public class ApprovalResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(
             summary = "Transfers that wait for approval or were approved and not made yet; with `state` all of that"
@@ -81,6 +83,7 @@ public class ApprovalResource {
     }
 
     @GET
+    @Compressed
     @Path("{approvalId}")
     @RolesAllowed("reader")
     @Operation(summary = "A transfer that waits, or waited, for approval")

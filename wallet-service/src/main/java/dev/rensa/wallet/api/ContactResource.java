@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -44,6 +45,7 @@ public class ContactResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "The address book by name")
     public KeyViews.ContactList list() {

@@ -6,6 +6,7 @@ import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Payouts;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -123,6 +124,7 @@ public class PayoutResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "A wallet's payouts on the present network, newest first")
     @APIResponse(responseCode = "200", description = "A page")
@@ -141,6 +143,7 @@ public class PayoutResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Path("{payoutId}")
     @Operation(summary = "How a payout stands, with a page of its lines")

@@ -230,6 +230,7 @@ public final class Presenter {
                 status == null ? null : status.height(),
                 status == null ? null : status.tip(),
                 status == null ? null : status.work(),
+                status == null ? null : status.mining().miner(),
                 status == null ? null : health.seenAtMillis());
     }
 

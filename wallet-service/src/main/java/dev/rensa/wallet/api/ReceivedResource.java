@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -43,6 +44,7 @@ public class ReceivedResource {
     }
 
     @GET
+    @Compressed
     @Operation(
             summary = "What a wallet was paid on the present network, highest block first",
             description = "Payments and mining rewards of the blocks that were connected since the wallet knows the"
@@ -67,6 +69,7 @@ public class ReceivedResource {
     }
 
     @GET
+    @Compressed
     @Path("{paymentId}")
     @Operation(summary = "A received payment by its transaction's id, or a reward by its block's hash")
     @APIResponse(responseCode = "200", description = "The payment as it stands now")

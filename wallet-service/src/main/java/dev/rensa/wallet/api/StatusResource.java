@@ -4,6 +4,7 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.transfer.TransferWriter;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -27,6 +28,7 @@ public class StatusResource {
     private final Presenter presenter;
     private final Tracker.Settings settings;
     private final KeyRing ring;
+    private final Caller caller;
     private final Clock clock;
 
     public StatusResource(
@@ -36,6 +38,7 @@ public class StatusResource {
             Presenter presenter,
             Tracker.Settings settings,
             KeyRing ring,
+            Caller caller,
             Clock clock) {
         this.nodes = nodes;
         this.desk = desk;
@@ -43,10 +46,12 @@ public class StatusResource {
         this.presenter = presenter;
         this.settings = settings;
         this.ring = ring;
+        this.caller = caller;
         this.clock = clock;
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "The network, the nodes with their health, and how many transfers are under way")
     public Views.StatusView status() {
@@ -64,6 +69,7 @@ public class StatusResource {
                                 presenter.address(wallet.accounts().getFirst().key()))
                         .orElse(null),
                 ring.isOpen() ? "loopback" : "keys",
+                caller.actor(),
                 clock.millis());
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -30,6 +31,7 @@ public class TransferResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Path("{transferId}")
     @Operation(summary = "A transfer with its audit log")

@@ -166,6 +166,7 @@ final class Views {
      * @param openTransfers transfers that are not final yet
      * @param followedHeight height up to which the wallet has read the chain, absent before its first look
      * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
+     * @param caller the client, as approvals and the audit log name it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record StatusView(
@@ -177,6 +178,7 @@ final class Views {
             int confirmations,
             @Nullable String faucetAddress,
             String access,
+            String caller,
             long timeMillis) {}
 
     /** The network that the nodes are of. */
@@ -191,6 +193,7 @@ final class Views {
      *     {@code unreachable}
      * @param reason why no request goes to it
      * @param work cumulative work of its chain, a decimal number: what nodes are compared by
+     * @param miner address that receives its mining rewards
      * @param seenAtMillis when it answered last
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -203,5 +206,6 @@ final class Views {
             @Nullable Long height,
             @Nullable String tip,
             @Nullable String work,
+            @Nullable String miner,
             @Nullable Long seenAtMillis) {}
 }

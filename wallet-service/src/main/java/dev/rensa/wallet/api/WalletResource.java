@@ -8,6 +8,7 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -101,6 +102,7 @@ public class WalletResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists wallets, oldest first")
     public Views.WalletPage list(
@@ -115,6 +117,7 @@ public class WalletResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Path("{id}")
     @Operation(summary = "A wallet with its balance as the nodes see it")

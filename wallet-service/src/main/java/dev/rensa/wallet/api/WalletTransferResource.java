@@ -6,6 +6,7 @@ import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
+import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -90,6 +91,7 @@ public class WalletTransferResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "A wallet's transfers on the present network, newest first")
     public Views.TransferPage list(
@@ -108,6 +110,7 @@ public class WalletTransferResource {
     }
 
     @GET
+    @Compressed
     @RolesAllowed("reader")
     @Path("{transferId}")
     @Operation(summary = "A transfer of a wallet with its audit log")

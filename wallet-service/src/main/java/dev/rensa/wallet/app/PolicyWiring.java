@@ -80,12 +80,12 @@ class PolicyWiring {
             TransferStore transfers,
             SpendingRules rules,
             ApprovalRequests approvals,
-            Clock clock) {
+            Fees fees) {
         return new TransferService(
                 wallets,
                 nodes,
                 accounts,
-                new Fees(nodes, clock),
+                fees,
                 engine.desk(),
                 engine.changes(),
                 engine.payouts(),

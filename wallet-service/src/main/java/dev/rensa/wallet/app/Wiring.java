@@ -10,10 +10,12 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultStore;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.HttpNode;
 import dev.rensa.wallet.node.NodeFinder;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.PendingTransactions;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcArchive;
@@ -185,6 +187,18 @@ class Wiring {
     @Singleton
     AccountViews accountViews(Nodes nodes) {
         return new AccountViews(nodes, clock);
+    }
+
+    @Produces
+    @Singleton
+    Fees fees(Nodes nodes) {
+        return new Fees(nodes, clock);
+    }
+
+    @Produces
+    @Singleton
+    PendingTransactions pendingTransactions(Nodes nodes) {
+        return new PendingTransactions(nodes, clock);
     }
 
     @Produces

@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -11,6 +12,7 @@ import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The best node, and the others for old blocks that it lacks. A node that joined from a snapshot has only headers up to its
@@ -59,6 +61,11 @@ public final class ChainReader implements Node {
     @Override
     public AccountView account(String address) {
         return best.account(address);
+    }
+
+    @Override
+    public MempoolPage pending(@Nullable String after) {
+        return best.pending(after);
     }
 
     @Override

@@ -40,7 +40,12 @@ public final class Fees {
                         fees.minimumFee(), Math.ceilDiv(Math.multiplyExact(estimate.feePerKib(), bytes), KIB))));
     }
 
-    private FeesView current() {
+    /**
+     * The current estimates.
+     *
+     * @throws NodeUnavailableException if no node answers
+     */
+    public FeesView current() {
         Advice known = last;
         long now = clock.millis();
         if (known != null && now - known.askedAtMillis() < MAX_AGE_MILLIS) {

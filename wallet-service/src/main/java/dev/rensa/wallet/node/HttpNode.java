@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.TransactionView;
@@ -73,6 +74,11 @@ public final class HttpNode implements Node {
     @Override
     public AccountView account(String address) {
         return call(() -> api.account(address));
+    }
+
+    @Override
+    public MempoolPage pending(@Nullable String after) {
+        return call(() -> api.mempool("fee", null, "pending", after, MAX_BATCH));
     }
 
     @Override

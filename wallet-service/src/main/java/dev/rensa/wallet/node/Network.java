@@ -12,6 +12,7 @@ import dev.rensa.protocol.money.Amount;
  * @param minimumFee least fee of a transaction by the genesis
  * @param subsidy new coins a block, before the first halving
  * @param halvingInterval blocks after which the subsidy halves, at least 1
+ * @param spacingMillis target time between blocks
  * @param isQuorum whether validators make each block final
  */
 public record Network(
@@ -23,6 +24,7 @@ public record Network(
         Amount minimumFee,
         Amount subsidy,
         long halvingInterval,
+        long spacingMillis,
         boolean isQuorum) {
 
     /**

@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -11,6 +12,7 @@ import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node. Every call blocks for a bounded time and throws {@link NodeUnavailableException} when there is no answer or one
@@ -36,6 +38,13 @@ public interface Node {
 
     /** What to pay, by urgency. */
     FeesView fees();
+
+    /**
+     * Up to {@link #MAX_BATCH} transactions that can be mined now, highest fee first.
+     *
+     * @param after {@code next} of the previous page
+     */
+    MempoolPage pending(@Nullable String after);
 
     /** Hands in up to {@link #MAX_BATCH} transactions. Handing one in again is harmless. */
     BatchView submit(List<Transaction> transactions);

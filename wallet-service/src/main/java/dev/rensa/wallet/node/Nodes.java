@@ -250,6 +250,7 @@ public final class Nodes {
                     genesis.minimumFee(),
                     genesis.subsidy(),
                     genesis.halvingInterval(),
+                    genesis.spacingMillis(),
                     genesis.quorum().isPresent()));
         } catch (NodeUnavailableException | InvalidGenesisException e) {
             return Optional.empty();

@@ -3,44 +3,48 @@ package dev.rensa.wallet.web;
 import io.quarkus.qute.i18n.Message;
 import io.quarkus.qute.i18n.MessageBundle;
 
-/** What the page says to those who run the wallet, as {@link Texts} does: Japanese stands in {@code messages/adm_ja.properties}. */
+/**
+ * Texts about API keys, webhooks and backups.
+ * Japanese is in {@code messages/adm_ja.properties}.
+ */
 @MessageBundle("adm")
 public interface AdminTexts {
+
     @Message("Administration")
     String administration();
 
-    @Message("For whoever runs this wallet: these calls need an administrator's key, as soon as there is one.")
+    @Message("These pages require an administrator's key once API keys exist.")
     String administrationHelp();
 
     @Message("API keys")
     String keys();
 
-    @Message("Who may call this wallet, and what each may do.")
+    @Message("Control who can use this wallet and what they can do.")
     String keysHelp();
 
     @Message("Webhooks")
     String webhooks();
 
-    @Message("Your systems are told of payments that come in and go out, by signed requests.")
+    @Message("Notify your systems of incoming and outgoing payments with signed requests.")
     String webhooksHelp();
 
     @Message("Backup")
     String backups();
 
-    @Message("Everything that this wallet is, as one encrypted file, and back.")
+    @Message("Save all data to one encrypted file, or restore it.")
     String backupsHelp();
 
-    @Message("There are no keys: this wallet serves its own machine alone, and everything there. From the "
-            + "first key on, which is an administrator's, every call needs one.")
+    @Message("There are no keys, so only this machine has access. Create your own administrator key first. From "
+            + "then on every request needs a key, and you can add keys for others, such as an approver.")
     String keysNone();
 
-    @Message("Make a key")
+    @Message("Create key")
     String addKey();
 
-    @Message("What it is for")
+    @Message("Key name")
     String keyName();
 
-    @Message("It stands in the logs beside what is done with the key.")
+    @Message("The audit log shows this name for everything done with the key.")
     String keyNameHint();
 
     @Message("Role")
@@ -49,10 +53,10 @@ public interface AdminTexts {
     @Message("reader: sees wallets, balances and payments")
     String roleReader();
 
-    @Message("spender: pays within the limits, and reads")
+    @Message("spender: reads, and pays within the limits")
     String roleSpender();
 
-    @Message("approver: approves what others ask for, and reads")
+    @Message("approver: reads, and approves requests of others")
     String roleApprover();
 
     @Message("administrator: may do everything")
@@ -70,7 +74,7 @@ public interface AdminTexts {
     @Message("administrator")
     String roleAdminShort();
 
-    @Message("Made %1 by %2")
+    @Message("Created %1 by %2")
     String keyMade();
 
     @Message("Revoked %1 by %2")
@@ -82,31 +86,31 @@ public interface AdminTexts {
     @Message("Revoke the key “%1”?")
     String revokeAsk();
 
-    @Message("Whoever uses it is shut out at once and for ever.")
+    @Message("The key stops working immediately. You cannot undo this.")
     String revokeHelp();
 
-    @Message("Keep this secret now")
+    @Message("Save this secret now")
     String secretTitle();
 
-    @Message("The key is shown this once. It goes into the header X-Rensa-Api-Key of each call.")
+    @Message("The key is shown only once. Send it in the header X-Rensa-Api-Key of each request.")
     String secretKeyHelp();
 
     @Message("This tab uses it from now on.")
     String secretKeyKept();
 
-    @Message("The secret is shown this once. Your system checks with it that a request comes from this wallet.")
+    @Message("The secret is shown only once. Use it to verify that a request comes from this wallet.")
     String secretHookHelp();
 
     @Message("Copy")
     String copySecret();
 
-    @Message("I have kept it")
+    @Message("I have saved it")
     String secretDone();
 
     @Message("Add a webhook")
     String addWebhook();
 
-    @Message("Nobody is told yet.")
+    @Message("No webhooks yet.")
     String noWebhooks();
 
     @Message("Name")
@@ -115,16 +119,16 @@ public interface AdminTexts {
     @Message("URL")
     String webhookUrl();
 
-    @Message("Of a host that the operator allows: rensa.wallet.webhooks.allowed-hosts.")
+    @Message("The host must be listed in rensa.wallet.webhooks.allowed-hosts.")
     String webhookUrlHint();
 
-    @Message("Of which wallet")
+    @Message("Wallet")
     String webhookWallet();
 
-    @Message("every wallet")
+    @Message("All wallets")
     String everyWallet();
 
-    @Message("What is told")
+    @Message("Events")
     String webhookTypes();
 
     @Message("received, and final")
@@ -133,7 +137,7 @@ public interface AdminTexts {
     @Message("received in a block, not yet final")
     String typeReceivedMined();
 
-    @Message("received, but its block left the chain")
+    @Message("received, then undone")
     String typeReceivedOrphaned();
 
     @Message("paid, and final")
@@ -145,7 +149,7 @@ public interface AdminTexts {
     @Message("every other step of a payment")
     String typeSentSteps();
 
-    @Message("Choose what is told.")
+    @Message("Choose at least one event.")
     String typesMissing();
 
     @Message("Enter a URL.")
@@ -157,22 +161,22 @@ public interface AdminTexts {
     @Message("Send a test")
     String testWebhook();
 
-    @Message("The test was taken.")
+    @Message("The test was delivered.")
     String testTaken();
 
-    @Message("The test was not taken: %1")
+    @Message("The test failed: %1")
     String testFailed();
 
-    @Message("Try again what was given up")
+    @Message("Retry failed deliveries")
     String retryDead();
 
-    @Message("Deliveries that are tried again: %1")
+    @Message("Deliveries to retry: %1")
     String retried();
 
     @Message("Remove the webhook “%1”?")
     String removeWebhookAsk();
 
-    @Message("What it was still to be told is dropped.")
+    @Message("Its undelivered events are discarded.")
     String removeWebhookHelp();
 
     @Message("Waiting: %1")
@@ -184,39 +188,39 @@ public interface AdminTexts {
     @Message("delivered")
     String delivered();
 
-    @Message("Make a backup")
+    @Message("Create a backup")
     String makeBackup();
 
-    @Message("The file holds keys, payments, settings and logs. Whoever has it and its passphrase has the "
-            + "money: keep them apart.")
+    @Message("The file holds keys, payments, settings and logs. Anyone who has the file and its passphrase can "
+            + "spend your coins. Store them separately.")
     String makeBackupHelp();
 
     @Message("Passphrase for the file")
     String backupPassphrase();
 
-    @Message("At least 8 characters. Without it the file cannot be opened by anybody.")
+    @Message("At least 8 characters. Nobody can open the file without it.")
     String backupPassphraseHint();
 
-    @Message("The same again")
+    @Message("Repeat the passphrase")
     String backupAgain();
 
     @Message("The two passphrases differ.")
     String backupDiffers();
 
-    @Message("The passphrase has less than 8 characters.")
+    @Message("The passphrase needs at least 8 characters.")
     String backupShort();
 
     @Message("Download the backup")
     String download();
 
-    @Message("The backup is made. Keep the file and its passphrase apart.")
+    @Message("Backup created. Store the file and its passphrase separately.")
     String downloaded();
 
     @Message("Restore")
     String restoreTitle();
 
-    @Message("Into a wallet that has no wallets yet. Stop the one that the file is of first: two of the same "
-            + "keys spend each other's numbers.")
+    @Message("You can restore only while there are no wallets here. Stop the original service first: two services "
+            + "with the same keys use conflicting nonces.")
     String restoreHelp();
 
     @Message("Backup file")
@@ -225,23 +229,23 @@ public interface AdminTexts {
     @Message("Choose the file and enter its passphrase.")
     String restoreMissing();
 
-    @Message("Restore it")
+    @Message("Restore backup")
     String restore();
 
     @Message("Restore this backup?")
     String restoreAsk();
 
-    @Message("Everything in the file comes into this wallet. Is the former one stopped?")
+    @Message("All data in the file is imported. Make sure that the original service is stopped.")
     String restoreAskHelp();
 
-    @Message("The backup is restored.")
+    @Message("Backup restored.")
     String restoredTitle();
 
     @Message("Wallets: %1, payments: %2")
     String restoredCounts();
 
-    @Message("Payments that were not signed in the backup are held: %1. They go on when they are found on "
-            + "the chain or released.")
+    @Message("Unsigned payments on hold: %1. They continue when they are found on the chain, or when you release "
+            + "them.")
     String restoredHeld();
 
     @Message("Release them")
@@ -250,8 +254,8 @@ public interface AdminTexts {
     @Message("Release the held payments?")
     String releaseAsk();
 
-    @Message("Only when the former wallet is stopped for ever and is known not to have paid them: else they "
-            + "are paid twice.")
+    @Message("Release them only if the original service is permanently stopped and has not paid them. Otherwise "
+            + "they are paid twice.")
     String releaseHelp();
 
     @Message("Released: %1, still held: %2")

@@ -14,7 +14,9 @@ import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,12 @@ public class PageResource {
     private static final Set<String> THEMES = Set.of("light", "dark");
     private static final Duration KEPT = Duration.ofDays(365);
 
+    private final String explorerUrl;
+
+    PageResource(@ConfigProperty(name = "rensa.wallet.explorer-url") Optional<String> explorerUrl) {
+        this.explorerUrl = explorerUrl.orElse("");
+    }
+
     @GET
     @PermitAll
     @Produces(MediaType.TEXT_HTML)
@@ -40,7 +48,7 @@ public class PageResource {
             @Context HttpHeaders headers) {
         Locale locale = Languages.choose(named, kept, headers.getAcceptableLanguages());
         String shown = theme != null && THEMES.contains(theme) ? theme : "system";
-        String html = Pages.wallet(new Shell(locale.getLanguage(), shown, AccessSettings.KEY_HEADER))
+        String html = Pages.wallet(new Shell(locale.getLanguage(), shown, AccessSettings.KEY_HEADER, explorerUrl))
                 .setLocale(locale)
                 .render();
         Response.ResponseBuilder answer = Response.ok(html, MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))

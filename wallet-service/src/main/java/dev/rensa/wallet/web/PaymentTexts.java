@@ -3,9 +3,13 @@ package dev.rensa.wallet.web;
 import io.quarkus.qute.i18n.Message;
 import io.quarkus.qute.i18n.MessageBundle;
 
-/** What the page says of payments, as {@link Texts} does: Japanese stands in {@code messages/pay_ja.properties}. */
+/**
+ * Texts about payments and approvals.
+ * Japanese is in {@code messages/pay_ja.properties}.
+ */
 @MessageBundle("pay")
 public interface PaymentTexts {
+
     @Message("Send")
     String send();
 
@@ -21,13 +25,13 @@ public interface PaymentTexts {
     @Message("Account %1")
     String accountNumber();
 
-    @Message("Waits for approval")
+    @Message("Awaiting approval")
     String awaitingApproval();
 
     @Message("Payments")
     String history();
 
-    @Message("No payments yet. What this wallet pays and receives is listed here.")
+    @Message("No payments yet. Sent and received payments appear here.")
     String historyEmpty();
 
     @Message("All")
@@ -48,31 +52,32 @@ public interface PaymentTexts {
     @Message("to %1")
     String toWhom();
 
-    @Message("left the chain")
+    @Message("undone")
     String stateOrphaned();
 
     @Message("Received payment")
     String received();
 
-    @Message("Its block left the chain: this is not paid, unless another block brings it. The wallet goes on looking.")
+    @Message("This payment was undone because its block was abandoned. It counts again if another block includes "
+            + "it.")
     String orphanedHelp();
 
-    @Message("It becomes final with %1 confirmations; until then a reorganisation may undo it.")
+    @Message("The payment is final after %1 confirmations. Until then it can be undone.")
     String notFinalHelp();
 
-    @Message("Time of the block")
+    @Message("Block time")
     String blockTime();
 
-    @Message("Older blocks are being looked through for payments: %1 of %2.")
+    @Message("Searching older blocks for payments: %1 of %2.")
     String searching();
 
-    @Message("Look for older payments")
+    @Message("Search for older payments")
     String searchOlder();
 
-    @Message("What an account received before this wallet knew it is looked for in all blocks, in the background.")
+    @Message("Searches all blocks in the background for payments from before an account was added.")
     String searchHelp();
 
-    @Message("The search through older blocks begins.")
+    @Message("Search started.")
     String searchBegun();
 
     @Message("Get 10 test coins")
@@ -81,19 +86,16 @@ public interface PaymentTexts {
     @Message("10 coins are on their way.")
     String faucetComing();
 
-    @Message("fills a missing nonce")
-    String selfMend();
-
     @Message("accepted")
     String stateRequested();
 
-    @Message("numbered")
+    @Message("nonce assigned")
     String stateReserved();
 
     @Message("signed")
     String stateSigned();
 
-    @Message("waits for a block")
+    @Message("pending")
     String stateSubmitted();
 
     @Message("mined")
@@ -117,98 +119,10 @@ public interface PaymentTexts {
     @Message("being cancelled")
     String stateCancelling();
 
-    @Message("waits for approval")
+    @Message("needs approval")
     String stateAwaiting();
 
-    @Message("A payment is left without an answer.")
-    String unfinishedTitle();
-
-    @Message("Nobody knows yet whether the wallet accepted it. Ask again: it is the same request, and is paid once.")
-    String unfinishedHelp();
-
-    @Message("Ask again")
-    String askAgain();
-
-    @Message("From account")
-    String fromAccount();
-
-    @Message("Available: %1")
-    String available();
-
-    @Message("Recipient")
-    String recipient();
-
-    @Message("An address, or a name from the address book.")
-    String recipientHint();
-
-    @Message("Enter an address.")
-    String recipientMissing();
-
-    @Message("Up to 8 decimals: 1234.5")
-    String amountHint();
-
-    @Message("Enter an amount.")
-    String amountMissing();
-
-    @Message("This is not an amount: write it as 1234.5, with at most 8 decimals.")
-    String amountWrong();
-
-    @Message("This can mean thousands or decimals. Write it like 1000 or like 1.0.")
-    String amountEither();
-
-    @Message("The amount must be above zero.")
-    String amountNone();
-
-    @Message("This is more than the account has: %1.")
-    String amountTooMuch();
-
-    @Message("fast: within 1 block")
-    String urgencyNext();
-
-    @Message("usual: within 5 blocks")
-    String urgencySoon();
-
-    @Message("patient: within 20 blocks")
-    String urgencyRelaxed();
-
-    @Message("my own fee")
-    String urgencyOwn();
-
-    @Message("Fee in coins")
-    String ownFee();
-
-    @Message("Everybody can read it on the chain for ever. At most 256 bytes.")
-    String memoHint();
-
-    @Message("The memo has %1 bytes; 256 is the most.")
-    String memoLong();
-
-    @Message("Review")
-    String review();
-
-    @Message("Send this?")
-    String confirmTitle();
-
-    @Message(
-            "Compare the address with the one that you were given, from its first character to its last. A payment cannot be called back.")
-    String confirmHelp();
-
-    @Message("Send now")
-    String sendNow();
-
-    @Message("The payment is accepted: it is neither lost nor paid twice.")
-    String accepted();
-
-    @Message("The payment waits for somebody else's approval.")
-    String nowWaits();
-
-    @Message("No answer came. Look whether the wallet runs, then try again.")
-    String noAnswer();
-
-    @Message("This wallet only watches: it has no keys and cannot pay.")
-    String watchCannotSend();
-
-    @Message("Give this address to whoever pays you, or let them scan the code.")
+    @Message("Give this address to the sender, or let them scan the code.")
     String receiveHelp();
 
     @Message("To account")
@@ -223,13 +137,13 @@ public interface PaymentTexts {
     @Message("Payment")
     String transfer();
 
-    @Message("How far it is")
+    @Message("Progress")
     String steps();
 
     @Message("accepted")
     String stepRequested();
 
-    @Message("numbered")
+    @Message("nonce assigned")
     String stepReserved();
 
     @Message("signed")
@@ -244,7 +158,7 @@ public interface PaymentTexts {
     @Message("final")
     String stepFinal();
 
-    @Message("What happened")
+    @Message("History")
     String audit();
 
     @Message("Confirmations")
@@ -265,52 +179,52 @@ public interface PaymentTexts {
     @Message("Valid until block")
     String validUntil();
 
-    @Message("always")
+    @Message("no limit")
     String always();
 
-    @Message("Asked for")
+    @Message("Requested")
     String asked();
 
     @Message("Raise the fee")
     String raiseFee();
 
-    @Message(
-            "A higher fee lets miners take it sooner. It is paid once, with one fee or the other; the new one must be a tenth higher at least.")
+    @Message("A higher fee gets the payment mined sooner. The new fee must be at least 10% higher. You pay only "
+            + "one of the two fees.")
     String raiseFeeHelp();
 
     @Message("New fee in coins")
     String newFee();
 
-    @Message("The higher fee is offered.")
+    @Message("Fee raised.")
     String feeRaised();
 
-    @Message("Cancel it")
+    @Message("Cancel payment")
     String cancelTransfer();
 
     @Message("Cancel this payment?")
     String cancelAsk();
 
-    @Message(
-            "What nodes know already cannot be called back: a payment to yourself competes with it, and costs a fee. The page tells which one won.")
+    @Message("The wallet tries to replace it with a payment to yourself, which costs a fee. The original payment "
+            + "may still be mined first.")
     String cancelHelp();
 
-    @Message("Cancelling is under way.")
+    @Message("Cancellation requested.")
     String cancelled();
 
-    @Message("Payments above a wallet's limit wait here until somebody else than who asked decides.")
+    @Message("Payments above a wallet's approval limit wait here for a second person.")
     String approvalsHelp();
 
-    @Message("Nothing waits for approval.")
+    @Message("No payments need approval.")
     String noApprovals();
 
-    @Message("Asked for by")
+    @Message("Requested by")
     String askedBy();
 
-    @Message("It is approved but could not be made yet: approve it again.")
+    @Message("This payment is approved but could not be sent. Approve it again to retry.")
     String approvedNotMade();
 
-    @Message("It comes from a backup, and the wallet that was backed up may have paid it since:"
-            + " look at the account's payments before you approve it.")
+    @Message("This request comes from a backup. The original wallet may have paid it since. Check the account's "
+            + "payments before you approve it.")
     String approvalRestored();
 
     @Message("Approve")
@@ -328,7 +242,7 @@ public interface PaymentTexts {
     @Message("%1 to %2")
     String decisionHelp();
 
-    @Message("%1 to %2. The wallet that was backed up has not paid it: I have looked.")
+    @Message("%1 to %2. I have checked that the original wallet has not paid it.")
     String restoredDecisionHelp();
 
     @Message("Approved: the payment is under way.")
@@ -340,7 +254,7 @@ public interface PaymentTexts {
     @Message("Former chain")
     String stateFormerChain();
 
-    @Message("The network has begun anew since. The present chain does not hold this payment.")
+    @Message("The network was reset. The current chain does not contain this payment.")
     String formerChainHelp();
 
     @Message("Permit payments to everybody?")
@@ -351,4 +265,76 @@ public interface PaymentTexts {
 
     @Message("Permit everybody")
     String policyOpen();
+
+    @Message("no longer pending")
+    String stateDropped();
+
+    @Message("The payment is final after %1 confirmation. Until then it can be undone.")
+    String notFinalHelpOne();
+
+    @Message("+%1 on the way")
+    String incoming();
+
+    @Message("At least %1 on the way")
+    String incomingAtLeast();
+
+    @Message("This payment is not in a block. Do not rely on it until it is final.")
+    String incomingHelp();
+
+    @Message("fills a nonce gap")
+    String gapFiller();
+
+    @Message("Technical details")
+    String technicalDetails();
+
+    @Message("The wallet accepted the request.")
+    String eventRequested();
+
+    @Message("The payment got the account's next nonce.")
+    String eventReserved();
+
+    @Message("The wallet signed the transaction.")
+    String eventSigned();
+
+    @Message("The network received the transaction.")
+    String eventSubmitted();
+
+    @Message("A block included the transaction.")
+    String eventMined();
+
+    @Message("The payment has enough confirmations.")
+    String eventFinal();
+
+    @Message("The block was abandoned, so the payment was undone.")
+    String eventUndone();
+
+    @Message("A higher fee or a cancellation was requested.")
+    String eventChanged();
+
+    @Message("The status was updated.")
+    String eventUpdated();
+
+    @Message("The payment ended without being paid.")
+    String eventUnpaid();
+
+    @Message("You")
+    String you();
+
+    @Message("You cannot approve your own request. Another person must sign in with the approver role.")
+    String ownRequest();
+
+    @Message("Approvals need a second person, but nobody else has an API key that can approve.")
+    String noApprover();
+
+    @Message("Add an approver")
+    String addApprover();
+
+    @Message("Withdraw")
+    String withdraw();
+
+    @Message("Withdraw this request?")
+    String withdrawAsk();
+
+    @Message("Request withdrawn.")
+    String withdrawn();
 }

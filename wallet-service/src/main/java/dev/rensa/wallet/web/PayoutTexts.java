@@ -3,55 +3,58 @@ package dev.rensa.wallet.web;
 import io.quarkus.qute.i18n.Message;
 import io.quarkus.qute.i18n.MessageBundle;
 
-/** What the page says of payouts, as {@link Texts} does: Japanese stands in {@code messages/bulk_ja.properties}. */
+/**
+ * Texts about payouts.
+ * Japanese is in {@code messages/bulk_ja.properties}.
+ */
 @MessageBundle("bulk")
 public interface PayoutTexts {
+
     @Message("Payouts")
     String payouts();
 
     @Message("Pay many")
     String payMany();
 
-    @Message("Many payments from one account, as comma-separated text. All lines are checked before any is "
-            + "accepted, and all are paid or none.")
+    @Message("Paste a table or choose a file. The payments are accepted only if every line is valid.")
     String payoutHelp();
 
     @Message("File (CSV)")
     String payoutFile();
 
-    @Message("Or its text")
+    @Message("Or paste a table")
     String payoutText();
 
-    @Message("The first line names the columns: recipient, coins (or amount in mon), and memo and fee in mon "
-            + "if you like. You can paste a table from a spreadsheet.")
+    @Message("One payment per line: name or address, coins, memo. An optional heading line can name the columns: "
+            + "recipient, coins, memo, and amount or fee in mon.")
     String payoutTextHint();
 
-    @Message("Lines: %1")
+    @Message("%1 payments")
     String payoutLines();
 
-    @Message("Lines: %1, together %2")
+    @Message("%1 payments, %2 including fees")
     String payoutSum();
 
-    @Message("Choose a file or enter its text.")
+    @Message("Choose a file or paste a table.")
     String payoutMissing();
 
-    @Message("The first line must name the columns recipient, and coins or amount.")
+    @Message("The heading line needs the column recipient, and either coins or amount.")
     String payoutColumns();
 
-    @Message("The first line names a column twice.")
+    @Message("The heading line names a column twice.")
     String payoutColumnTwice();
 
-    @Message("There is no line below the names of the columns.")
+    @Message("The table has no payments.")
     String payoutNoLines();
 
-    @Message("This is more than the page takes at once, 2 MiB or 10,000 lines: split it.")
+    @Message("The limit is 2 MiB or 10,000 lines. Split the table.")
     String payoutTooLong();
 
-    @Message("Line %1 names the unknown column %2. Known are recipient, coins, amount, memo and fee.")
+    @Message("Line %1 names the unknown column %2. Use recipient, coins, amount, memo and fee.")
     String payoutColumnUnknown();
 
-    @Message("Line %1 has more cells than there are columns. Write decimals with a point, and put a cell that holds a "
-            + "comma in quotes.")
+    @Message("The cells of line %1 are ambiguous. Write decimals with a point, quote cells that contain a comma, "
+            + "or add a heading line.")
     String payoutCells();
 
     @Message("Line %1 is a payment above the line that names the columns. Move that line to the top.")
@@ -69,10 +72,10 @@ public interface PayoutTexts {
     @Message("Line %1: %2 can mean thousands or decimals. Write it like 1000 or like 1.0.")
     String payoutEither();
 
-    @Message("This is a file for spreadsheet programs alone. Save it there as CSV, and choose that file.")
+    @Message("This is a spreadsheet file. Save it as CSV and choose that file.")
     String payoutWorkbook();
 
-    @Message("This file is not in UTF-8. Choose its encoding, then look whether the memos are right.")
+    @Message("This file is not in UTF-8. Choose its encoding, then check the memos.")
     String payoutEncodingUnknown();
 
     @Message("Encoding of the file")
@@ -84,19 +87,16 @@ public interface PayoutTexts {
     @Message("Pay all of these?")
     String payoutConfirm();
 
-    @Message("%1 payments, %2 and fees on top.")
-    String payoutConfirmHelp();
-
     @Message("Pay all")
     String payoutPay();
 
     @Message("Review")
     String payoutReview();
 
-    @Message("The payout is accepted: each line is paid once.")
+    @Message("Payout accepted.")
     String payoutAccepted();
 
-    @Message("A payout is left without an answer.")
+    @Message("The result of a payout is unknown.")
     String payoutUnfinished();
 
     @Message("No payouts yet.")
@@ -105,15 +105,30 @@ public interface PayoutTexts {
     @Message("Earlier payouts")
     String payoutEarlier();
 
-    @Message("Together, fees included")
+    @Message("Total with fees")
     String payoutTotal();
 
-    @Message("How it stands")
+    @Message("Status")
     String payoutState();
 
     @Message("Line by line")
     String payoutReport();
 
-    @Message("Line")
-    String number();
+    @Message("Aiko, 1.5, November")
+    String payoutExample();
+
+    @Message("%1 payment")
+    String payoutLinesOne();
+
+    @Message("%1 payment, %2 including the fee")
+    String payoutSumOne();
+
+    @Message("%1 lines have problems. Fix them to continue.")
+    String payoutProblems();
+
+    @Message("%1 line has a problem. Fix it to continue.")
+    String payoutProblemsOne();
+
+    @Message("and %1 more")
+    String payoutRest();
 }

@@ -4,18 +4,19 @@ import io.quarkus.qute.i18n.Message;
 import io.quarkus.qute.i18n.MessageBundle;
 
 /**
- * What the page says around payments: wallets, words, settings, the vault. In English here and in Japanese in
- * {@code messages/msg_ja.properties}. Where the script puts something in, it says %1 and %2.
+ * General texts of the page. The script replaces %1 and %2 with values.
+ * Japanese is in {@code messages/msg_ja.properties}.
  */
 @MessageBundle
 public interface Texts {
+
     @Message("Rensa wallet")
     String title();
 
-    @Message("Colours")
+    @Message("Theme")
     String theme();
 
-    @Message("As the system")
+    @Message("System")
     String themeSystem();
 
     @Message("Light")
@@ -27,7 +28,7 @@ public interface Texts {
     @Message("Pages")
     String navigation();
 
-    @Message("Skip to the content")
+    @Message("Skip to content")
     String skip();
 
     @Message("Wallets")
@@ -42,16 +43,16 @@ public interface Texts {
     @Message("Vault")
     String vault();
 
-    @Message("This page needs JavaScript: it asks the wallet's API, which is described at /q/openapi.")
+    @Message("This page needs JavaScript. The wallet's API is described at /q/openapi.")
     String noScript();
 
-    @Message("The wallet does not answer. What you see may be old; this page goes on by itself once it answers.")
+    @Message("The wallet does not respond, so this page may be out of date. It reconnects automatically.")
     String noticeSilent();
 
-    @Message("No node can be used, so nothing can be sent and no balance is known.")
+    @Message("No node is available. You can see balances and send again as soon as a node responds.")
     String noticeNodes();
 
-    @Message("The vault is locked: nothing can be sent or made.")
+    @Message("The vault is locked: you cannot send payments or create wallets.")
     String noticeLocked();
 
     @Message("Unlock")
@@ -60,25 +61,25 @@ public interface Texts {
     @Message("This tab uses an API key.")
     String keyInUse();
 
-    @Message("Forget it")
+    @Message("Sign out")
     String forgetKey();
 
-    @Message("The API is described at")
+    @Message("API reference:")
     String apiAt();
 
     @Message("Loading …")
     String loading();
 
-    @Message("That did not work")
+    @Message("Something went wrong")
     String problemTitle();
 
-    @Message("To the wallets")
+    @Message("Back to wallets")
     String toWallets();
 
-    @Message("More")
+    @Message("Show more")
     String more();
 
-    @Message("Older")
+    @Message("Show older")
     String older();
 
     @Message("Back")
@@ -126,7 +127,7 @@ public interface Texts {
     @Message("State")
     String state();
 
-    @Message("Cause")
+    @Message("Description")
     String cause();
 
     @Message("Copied.")
@@ -138,16 +139,16 @@ public interface Texts {
     @Message("The browser did not allow copying: select the address and copy it by hand.")
     String notCopied();
 
-    @Message("Which key is yours?")
+    @Message("Enter your API key")
     String keyTitle();
 
-    @Message("This wallet serves only those who bring an API key. An administrator makes one.")
+    @Message("This wallet requires an API key. Ask an administrator for one.")
     String keyHelp();
 
     @Message("API key")
     String apiKey();
 
-    @Message("It stays in this tab until you close it, and never goes into an address.")
+    @Message("The key stays in this tab until you close it. It never appears in a URL.")
     String keyHint();
 
     @Message("Open the wallet")
@@ -156,203 +157,79 @@ public interface Texts {
     @Message("Enter a key first.")
     String keyMissing();
 
-    @Message("The key is gone from this tab.")
+    @Message("The key was removed from this tab.")
     String keyForgotten();
 
     @Message("New wallet")
     String newWallet();
 
-    @Message("There is no wallet yet.")
-    String noWallets();
-
-    @Message("A wallet holds keys and sends coins. Make one with fresh words, or bring the words of one that you have.")
-    String noWalletsHelp();
-
-    @Message("watch-only")
+    @Message("Watch-only")
     String watchOnly();
 
-    @Message("faucet")
-    String faucetChip();
-
-    @Message("Balance not known")
+    @Message("Balance unavailable")
     String unknownBalance();
 
-    @Message("%1 once what is pending is mined")
+    @Message("%1 available after pending payments")
     String pendingBalance();
 
     @Message("Nodes")
     String nodes();
 
-    @Message("%1 of %2 usable")
+    @Message("(%1 of %2 available)")
     String nodesUsable();
 
-    @Message("usable")
+    @Message("in use")
     String nodeUsable();
-
-    @Message("left out")
-    String nodeLeftOut();
 
     @Message("block %1")
     String nodeHeight();
 
-    @Message("Network %1, block %2")
+    @Message("%1 · block %2")
     String networkIs();
 
-    @Message("No network yet")
+    @Message("Not connected to a network")
     String networkUnknown();
-
-    @Message("Kind")
-    String kindOfWallet();
-
-    @Message("With fresh words")
-    String kindFresh();
-
-    @Message("The wallet makes words that you write down.")
-    String kindFreshHelp();
-
-    @Message("With words that I have")
-    String kindImport();
-
-    @Message("Bring back a wallet from its 12 or 24 words.")
-    String kindImportHelp();
-
-    @Message("Only watch")
-    String kindWatch();
-
-    @Message("Shows the balances of addresses and cannot pay.")
-    String kindWatchHelp();
-
-    @Message("Name")
-    String walletName();
-
-    @Message("For people; it can be changed later.")
-    String walletNameHint();
-
-    @Message("How many words")
-    String howManyWords();
-
-    @Message("12 words")
-    String words12();
-
-    @Message("24 words")
-    String words24();
-
-    @Message("Your words")
-    String yourWords();
-
-    @Message("In their order, with spaces between them. They go to your wallet alone and are sealed there.")
-    String yourWordsHint();
-
-    @Message("Extra passphrase")
-    String extraPassphrase();
-
-    @Message("Passphrase")
-    String passphrase();
-
-    @Message("BIP-39's, on top of the words. Without it the words alone bring back another, empty wallet.")
-    String extraPassphraseHint();
-
-    @Message("Addresses")
-    String addressesToWatch();
-
-    @Message("One a line, up to 1,000.")
-    String addressesToWatchHint();
-
-    @Message("Make the wallet")
-    String makeWallet();
-
-    @Message("The wallet is made.")
-    String walletMade();
-
-    @Message("Give it a name.")
-    String labelMissing();
-
-    @Message("Enter the words.")
-    String wordsMissing();
-
-    @Message("Enter at least one address.")
-    String addressesMissing();
-
-    @Message("Write these words down")
-    String wordsTitle();
-
-    @Message("They are shown this once.")
-    String wordsOnce();
-
-    @Message(
-            "Whoever has them has the coins, and without them nobody can bring this wallet back. Write them on paper, in their order.")
-    String wordsHelp();
-
-    @Message("I have written them down")
-    String wordsWritten();
-
-    @Message("To be sure, enter these words from your paper.")
-    String wordsAsk();
-
-    @Message("Word %1")
-    String wordNumber();
-
-    @Message("Check")
-    String wordsCheck();
-
-    @Message("Show the words again")
-    String wordsAgain();
-
-    @Message("That does not match: look at word %1 again.")
-    String wordsWrong();
-
-    @Message("The words are right. Keep the paper safe.")
-    String wordsDone();
-
-    @Message("Leave without checking the words?")
-    String wordsLeave();
-
-    @Message("They are never shown again. The wallet stays, and can pay, but cannot be brought back without its words.")
-    String wordsLeaveHelp();
-
-    @Message("Leave")
-    String leave();
 
     @Message("Add an account")
     String addAccount();
 
-    @Message("The account is added.")
+    @Message("Account added.")
     String accountAdded();
 
     @Message("Limits")
     String policy();
 
-    @Message("In coins, fees included. What is empty is not limited.")
+    @Message("Limits are in coins and include fees. An empty field means no limit.")
     String policyHelp();
 
-    @Message("Most of one payment")
+    @Message("Limit per payment")
     String policyTransfer();
 
-    @Message("Most within 24 hours")
+    @Message("Limit per 24 hours")
     String policyDay();
 
-    @Message("Needs approval above")
+    @Message("Require approval above")
     String policyApproval();
 
-    @Message("Only these recipients")
+    @Message("Allowed recipients")
     String policyRecipients();
 
-    @Message("Addresses, one a line; anybody if empty.")
+    @Message("One address or name per line. Leave empty to allow all recipients.")
     String policyRecipientsHint();
 
     @Message("no limit")
     String noLimit();
 
-    @Message("The address book is empty. Names make a mistyped address stand out.")
+    @Message("No contacts yet. Save an address to pay it by name.")
     String noContacts();
 
-    @Message("Add an entry")
+    @Message("Add a contact")
     String addContact();
 
     @Message("Remove %1 from the address book?")
     String removeAsk();
 
-    @Message("Give it a name.")
+    @Message("Enter a name.")
     String nameMissing();
 
     @Message("unlocked")
@@ -364,13 +241,14 @@ public interface Texts {
     @Message("Keys can be used. Lock the vault when nobody needs to send.")
     String vaultOpenHelp();
 
-    @Message("Keys are wiped from memory. Unlock to send and to make wallets; payments accepted before wait.")
+    @Message("The keys were removed from memory. Unlock the vault to send and to create wallets. Unsigned payments"
+            + " wait until then.")
     String vaultLockedHelp();
 
-    @Message("It locks by itself at %1.")
+    @Message("It locks automatically at %1.")
     String vaultUntil();
 
-    @Message("For how long")
+    @Message("Unlock for")
     String unlockFor();
 
     @Message("10 minutes")
@@ -391,9 +269,33 @@ public interface Texts {
     @Message("Enter the passphrase.")
     String passphraseMissing();
 
-    @Message("The wallet's own words:")
+    @Message("Details:")
     String originalWords();
 
-    @Message("There is nothing at this address of the page.")
+    @Message("This page does not exist.")
     String problemPage();
+
+    @Message("Explorer")
+    String explorer();
+
+    @Message("View in explorer")
+    String viewInExplorer();
+
+    @Message("Faucet")
+    String faucet();
+
+    @Message("lagging")
+    String nodeLagging();
+
+    @Message("on another branch")
+    String nodeOtherBranch();
+
+    @Message("on another network")
+    String nodeOtherNetwork();
+
+    @Message("duplicate")
+    String nodeDuplicate();
+
+    @Message("not responding")
+    String nodeUnreachable();
 }

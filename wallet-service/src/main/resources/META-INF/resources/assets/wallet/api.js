@@ -101,6 +101,9 @@ async function ask(method, path, body, headers, millis, read) {
   if (!answer.ok) {
     throw new Problem(answer.status, readProblem(content));
   }
+  if (method !== "GET") {
+    dispatchEvent(new Event("wallet-changed"));
+  }
   return content;
 }
 

@@ -1,8 +1,17 @@
 // Payments that wait for somebody else than who asked for them.
 import { explain, get, post } from "./api.js";
-import { announce, ask, copy, fillList, once, say, setText, setTime, setWhole } from "./dom.js";
+import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
+import { fillAddress } from "./facts.js";
 import { requested, sentence, show } from "./money.js";
-import { symbol } from "./network.js";
+import { nameOf } from "./names.js";
+import { status, symbol } from "./network.js";
+
+/** The question before each decision, and the message after it. */
+const DECISIONS = {
+  approve: ["approveAsk", "approved"],
+  refuse: ["refuseAsk", "refused"],
+  withdraw: ["withdrawAsk", "withdrawn"],
+};
 
 export async function approvalsView() {
   const parts = copy("view-approvals");
@@ -21,31 +30,34 @@ export async function approvalsView() {
     );
   };
   await refresh();
-  return { root: parts.root, refresh };
+  return { root: parts.root, refresh, poll: refresh };
 }
 
 function makeItem(approval, parts, refresh) {
   const item = copy("item-approval");
-  item.approve.addEventListener("click", () => decideOn("approve", item, approval, parts, refresh));
-  item.refuse.addEventListener("click", () => decideOn("refuse", item, approval, parts, refresh));
+  for (const decision of Object.keys(DECISIONS)) {
+    item[decision].addEventListener("click", () => decideOn(decision, item, approval, parts, refresh));
+  }
   return item;
 }
 
 function fillItem(item, approval, wallet) {
   const { transfer } = approval;
   show(item.amount, requested(transfer), symbol());
-  if (item.to.textContent !== transfer.recipient) {
-    setWhole(item.to, transfer.recipient);
-  }
+  fillAddress(item.to, transfer.recipient);
   setText(item.wallet, wallet);
   setText(item.fee, feeOf(transfer));
   item.memoRow.hidden = !transfer.memo;
   setText(item.memo, transfer.memo ?? "");
-  setText(item.by, approval.requestedBy);
+  const own = approval.requestedBy === status().caller;
+  setText(item.by, own ? say("you") : approval.requestedBy);
   setTime(item.time, approval.createdAtMillis);
   const approved = approval.state === "approved";
   item.stuck.hidden = !approved;
-  item.refuse.hidden = approved;
+  item.approve.hidden = own;
+  item.refuse.hidden = approved || own;
+  item.withdraw.hidden = !own;
+  item.own.hidden = !own;
   item.restored.hidden = !approval.restored;
 }
 
@@ -61,14 +73,17 @@ async function decideOn(decision, item, approval, parts, refresh) {
   await once(item[decision], async () => {
     const doubtful = decision === "approve" && approval.restored;
     const help = doubtful ? "restoredDecisionHelp" : "decisionHelp";
-    const detail = say(help, sentence(requested(approval.transfer), symbol()), approval.transfer.recipient);
-    if (!(await ask(say(`${decision}Ask`), detail, say(decision)))) {
+    const { recipient } = approval.transfer;
+    const [question, done] = DECISIONS[decision];
+    const party = nameOf(recipient) ? `${nameOf(recipient)} (${recipient})` : recipient;
+    const detail = say(help, sentence(requested(approval.transfer), symbol()), party);
+    if (!(await ask(say(question), detail, say(decision)))) {
       return;
     }
     parts.error.replaceChildren();
     try {
       await post(`/approvals/${encodeURIComponent(approval.id)}/${decision}${doubtful ? "?unpaid=true" : ""}`);
-      announce(say(decision === "approve" ? "approved" : "refused"));
+      announce(say(done));
     } catch (failure) {
       explain(parts.error, failure);
     }

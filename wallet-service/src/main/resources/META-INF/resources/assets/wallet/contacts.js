@@ -1,12 +1,12 @@
 // The address book.
 import { call, explain } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setShort, setText } from "./dom.js";
-import { lookAtContacts } from "./network.js";
+import { loadNames } from "./names.js";
 
 export async function contactsView() {
   const parts = copy("view-contacts");
   const refresh = async () => {
-    const contacts = await lookAtContacts();
+    const { contacts } = await loadNames();
     parts.empty.hidden = contacts.length > 0;
     const make = (contact) => makeItem(contact, parts, refresh);
     fillList(parts.list, contacts, (contact) => contact.name, make, (item, contact) => {

@@ -4,9 +4,10 @@ import { announce, ask, copy, once, say } from "./dom.js";
 
 const WORDS_ASKED = 3;
 
-export async function createView() {
+export async function createView(chosen = "fresh") {
   const parts = copy("view-create");
   const view = { root: parts.root };
+  parts.form.elements.kind.value = chosen;
   const showKind = () => {
     const kind = parts.form.elements.kind.value;
     for (const field of parts.form.querySelectorAll("[data-for]")) {

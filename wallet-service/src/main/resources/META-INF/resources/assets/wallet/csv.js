@@ -7,6 +7,7 @@ const SEPARATORS = [",", ";", "\t", "|"];
 const DATA = /\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}/i;
 const KEY = "recipient";
 const COLUMNS = [KEY, "amount", "coins", "memo", "fee"];
+const DEFAULT_COLUMNS = [KEY, "coins", "memo"];
 
 /** Something that cannot be read with certainty: the key of the page's words for it, and the values in them. */
 export class Unclear extends Error {
@@ -17,9 +18,16 @@ export class Unclear extends Error {
   }
 }
 
-/** The separator and the rows of a table, each with the number of its line and its cells by column. */
-export function readTable(text) {
-  const head = findHead(text);
+/**
+ * The separator and the rows of a table. Each row has its line number, its cells by column, and perhaps a problem.
+ *
+ * @param isName tells whether a cell names a known recipient; such a line is never skipped as a title
+ */
+export function readTable(text, isName) {
+  const head = findHead(text, isName);
+  if (!head) {
+    return readWithoutHead(text);
+  }
   const [{ cells }, ...rows] = parse(text.slice(head.start), head.separator, head.line);
   const names = cells.map(nameOf);
   const named = names.filter(Boolean);
@@ -34,12 +42,23 @@ export function readTable(text) {
   return { separator: head.separator, names: named, rows: filled.map((row) => assign(row, names, head.separator)) };
 }
 
-function assign({ line, cells }, names, separator) {
-  const tooLong = cells.some((cell, at) => cell && !names[at]);
-  if (tooLong || (separator === "," && cells.length > names.length && hasHalves(cells))) {
-    throw new Unclear("payoutCells", line);
-  }
-  return { line, cells: Object.fromEntries(names.map((name, at) => [name, cells[at] ?? ""])) };
+/** Only the page accepts this form, because the user sees in the preview how it was read. */
+function readWithoutHead(text) {
+  const separator = text.includes("\t") ? "\t" : (/[,;|]/.exec(text.replace(/"[^"]*"/g, ""))?.[0] ?? ",");
+  const rows = parse(text, separator, 1)
+    .filter((row) => row.cells.some(Boolean))
+    // "Aiko,1,5" may mean 1.5 coins, or 1 coin with the memo 5.
+    .map((row) => assign(row, DEFAULT_COLUMNS, separator, /^\d[\d.]*,\d[\d.]*$/.test(row.cells.slice(1, 3).join())));
+  return { separator, names: DEFAULT_COLUMNS, rows };
+}
+
+function assign({ line, cells }, names, separator, split = cells.length > names.length && hasHalves(cells)) {
+  const unclear = cells.some((cell, at) => cell && !names[at]) || (separator === "," && split);
+  return {
+    line,
+    cells: Object.fromEntries(names.map((name, at) => [name, cells[at] ?? ""])),
+    problem: unclear ? new Unclear("payoutCells", line) : undefined,
+  };
 }
 
 /** Whether two neighbours may be one number with a decimal comma. */
@@ -52,7 +71,7 @@ function nameOf(cell) {
 }
 
 /** The line that names the columns. */
-function findHead(text) {
+function findHead(text, isName) {
   let line = 0;
   let data = 0;
   for (const match of text.matchAll(/([^\r\n]*)(\r\n|\r|\n|$)/g)) {
@@ -67,9 +86,11 @@ function findHead(text) {
       }
       return { separator, line, start: match.index };
     }
-    data ||= DATA.test(match[1]) ? line : 0;
+    const cells = SEPARATORS.flatMap((sign) => match[1].split(sign)).concat(match[1].split('"'));
+    const paysName = cells.some(isName) && cells.some((cell) => /^\d/.test(nameOf(cell)));
+    data ||= DATA.test(match[1]) || paysName ? line : 0;
   }
-  throw new Unclear("payoutColumns");
+  return null;
 }
 
 /** Rows as RFC 4180 has them: quotes around what holds separators, quotes or line ends; a quote twice for itself. */

@@ -22,9 +22,10 @@ export function copy(name) {
   return parts;
 }
 
-/** Words of the page, with values in the places of %1 and %2. */
+/** A text of the page, with values for %1 and %2. A key that ends in "One" holds the singular. */
 export function say(key, ...values) {
-  const entry = document.getElementById("texts").content.querySelector(`[data-text="${key}"]`);
+  const find = (name) => document.getElementById("texts").content.querySelector(`[data-text="${name}"]`);
+  const entry = (String(values[0]) === "1" && find(`${key}One`)) || find(key);
   return entry.textContent.replace(/%([12])/g, (_, place) => values[place - 1]);
 }
 
@@ -73,9 +74,17 @@ export function fillList(list, things, key, make, fill) {
 /** A time in the reader's own zone, near ones by their distance; the exact one in the title. */
 export function setTime(element, millis, near = true) {
   const time = new Date(Number(millis));
+  element.toggleAttribute("data-near", near);
   element.dateTime = time.toISOString();
   element.title = `${exactTime.format(time)} (${time.toISOString()})`;
   setText(element, near ? distance(time) : secondsTime.format(time));
+}
+
+/** Keeps texts such as "5 seconds ago" correct without a request. */
+export function updateTimes() {
+  for (const element of document.querySelectorAll("time[data-near]")) {
+    setText(element, distance(new Date(element.dateTime)));
+  }
 }
 
 export function timeText(millis) {
@@ -89,7 +98,7 @@ export function clockText(millis) {
 }
 
 function distance(time) {
-  const seconds = Math.round((time - Date.now()) / 1000);
+  const seconds = Math.min(0, Math.round((time - Date.now()) / 1000));
   const steps = [
     [60, 1, "second"],
     [3600, 60, "minute"],

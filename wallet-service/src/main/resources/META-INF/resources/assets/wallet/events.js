@@ -40,6 +40,8 @@ async function hear(moved) {
       return;
     }
     hearing = true;
+    // Events may have been missed while the stream was closed.
+    moved();
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
     for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       if (piece.value.includes("event:")) {

@@ -1,6 +1,6 @@
 // What a payment is, as a list of names and values.
 import { copy, fillList, setShort, setText, setWhole } from "./dom.js";
-import { nameOf } from "./network.js";
+import { nameOf } from "./names.js";
 
 /** Fills a list with facts, each a name and what fills the element of its value. */
 export function fillFacts(list, facts) {
@@ -39,5 +39,5 @@ export function fillCode(element, text) {
 export function fillBlock(element, mined) {
   const code = document.createElement("code");
   setShort(code, mined.block);
-  element.replaceChildren(`${Number(mined.height).toLocaleString("en")} `, code);
+  element.replaceChildren(`${Number(mined.height).toLocaleString("en")} · `, code);
 }

@@ -1,8 +1,11 @@
 // What a wallet paid and received, as one list by time, or one of the two.
 import { get } from "./api.js";
-import { copy, fillList, once, say, setOptional, setText, setTime, shortened } from "./dom.js";
-import { show } from "./money.js";
-import { nameOf, symbol } from "./network.js";
+import { copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
+import { linkReceived, linkTransfer } from "./explorer.js";
+import { incomingOf } from "./incoming.js";
+import { sentence, show } from "./money.js";
+import { showParty } from "./names.js";
+import { status, symbol } from "./network.js";
 import { showReceivedState, showState } from "./states.js";
 
 const PAGE = 20;
@@ -10,51 +13,60 @@ const PAGE = 20;
 /** Most that the API gives at once. */
 const MOST_AT_ONCE = 1000;
 
-/** The history in a wallet's view; what is returned shows it as it stands now. */
+const NONE = { items: [], more: false };
+
+/** The payments in a wallet's view. Returns the view's `refresh` and `poll` for them. */
 export function historyOf(parts, path) {
-  let shown = PAGE;
-  const showNow = () => showHistory(parts, path, shown);
+  const loadIncoming = incomingOf(path);
+  const history = { most: PAGE };
+  const refresh = async () => {
+    // Older payments are reloaded too, because a reorganisation can change them.
+    [history.sent, history.received, history.search, history.incoming] = await Promise.all([
+      status().network ? read(path, "transfers", history.most) : NONE,
+      status().network ? read(path, "received", history.most) : NONE,
+      status().network ? get("/received/search") : {},
+      loadIncoming(),
+    ]);
+    showHistory(parts, path, history);
+  };
+  const poll = async () => {
+    history.incoming = await loadIncoming();
+    showHistory(parts, path, history);
+  };
   parts.more.addEventListener("click", () => {
-    shown += PAGE;
-    once(parts.more, showNow);
+    history.most += PAGE;
+    once(parts.more, refresh);
   });
-  parts.choice.addEventListener("change", () => {
-    shown = PAGE;
-    showNow();
-  });
-  return showNow;
+  parts.choice.addEventListener("change", () => showHistory(parts, path, history));
+  return { refresh, poll: () => (history.search.running ? refresh() : poll()) };
 }
 
-/** All that is shown, each time anew: what is older may change too, after a reorganisation. */
-async function showHistory(parts, path, most) {
+function showHistory(parts, path, history) {
   const wanted = parts.choice.elements.direction.value;
-  const [sent, received, search] = await Promise.all([
-    wanted === "received" ? none() : read(path, "transfers", most),
-    wanted === "sent" ? none() : read(path, "received", most),
-    get("/received/search"),
-  ]);
-  if (wanted !== parts.choice.elements.direction.value) {
-    return;
-  }
-  const { running, nextHeight, endHeight } = search;
-  setOptional(
-    parts.searching,
-    running ? say("searching", (nextHeight - 1).toLocaleString("en"), endHeight?.toLocaleString("en") ?? "…") : "",
-  );
+  const sent = wanted === "received" ? NONE : history.sent;
+  const received = wanted === "sent" ? NONE : history.received;
+  const known = new Set(history.received.items.map((payment) => payment.id));
+  const pending = history.incoming.payments.filter((payment) => !known.has(payment.id));
+  showProgress(parts, history, pending);
+  const entryOf = (payment) => ({ key: `in ${payment.id}`, at: payment.atMillis ?? Number.MAX_VALUE, payment });
   const all = [
-    ...sent.items.map((transfer) => ({ key: `out ${transfer.id}`, at: Number(transfer.createdAtMillis), transfer })),
-    ...received.items.map((payment) => ({ key: `in ${payment.id}`, at: Number(payment.atMillis), payment })),
+    ...sent.items.map((transfer) => ({ key: `out ${transfer.id}`, at: transfer.createdAtMillis, transfer })),
+    ...(wanted === "sent" ? [] : [...pending, ...received.items]).map(entryOf),
   ].sort((a, b) => b.at - a.at);
   const make = () => copy("item-transfer");
-  fillList(parts.history, all.slice(0, most), (entry) => entry.key, make, (item, entry) =>
+  fillList(parts.history, all.slice(0, history.most), (entry) => entry.key, make, (item, entry) =>
     entry.transfer ? fillTransfer(item, entry.transfer) : fillReceived(item, entry.payment, path),
   );
-  parts.empty.hidden = all.length > 0;
-  parts.more.hidden = !(sent.more || received.more || all.length > most);
+  parts.empty.hidden = all.length > 0 || !status().network;
+  parts.more.hidden = !(sent.more || received.more || all.length > history.most);
 }
 
-async function none() {
-  return { items: [], more: false };
+function showProgress(parts, { search, incoming }, pending) {
+  const { running, nextHeight, endHeight } = search;
+  const searched = Math.max(0, nextHeight - 1).toLocaleString("en");
+  setOptional(parts.searching, running ? say("searching", searched, endHeight?.toLocaleString("en") ?? "…") : "");
+  const sum = pending.reduce((total, payment) => total + BigInt(payment.amount), 0n);
+  setOptional(parts.incoming, sum ? say(incoming.complete ? "incoming" : "incomingAtLeast", sentence(sum, symbol())) : "");
 }
 
 /** The newest of a kind, by pages. */
@@ -73,12 +85,14 @@ async function read(path, kind, most) {
 function fillTransfer(parts, transfer) {
   parts.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
   if (transfer.kind === "payment") {
-    fillWho(parts.to, "toWhom", transfer.recipient);
+    showParty(parts.to, transfer.recipient, "toWhom");
   } else {
-    setText(parts.to, say("selfMend"));
+    setText(parts.to, say("gapFiller"));
   }
   show(parts.amount, -BigInt(transfer.amount), symbol());
   showState(parts.state, transfer);
+  parts.amount.classList.toggle("gone", ["failed", "replaced", "expired"].includes(transfer.state));
+  linkTransfer(parts.explorer, transfer);
   setTime(parts.time, transfer.createdAtMillis);
   setOptional(parts.memo, transfer.memo);
 }
@@ -86,19 +100,17 @@ function fillTransfer(parts, transfer) {
 function fillReceived(parts, payment, path) {
   parts.link.href = `#${path}/received/${encodeURIComponent(payment.id)}`;
   if (payment.sender) {
-    fillWho(parts.to, "fromWhom", payment.sender);
+    showParty(parts.to, payment.sender, "fromWhom");
   } else {
     setText(parts.to, say("reward"));
   }
   show(parts.amount, payment.amount, symbol(), "+");
-  parts.amount.classList.toggle("in", payment.state !== "orphaned");
+  parts.amount.classList.toggle("in", ["mined", "final"].includes(payment.state));
   parts.amount.classList.toggle("gone", payment.state === "orphaned");
   showReceivedState(parts.state, payment);
-  setTime(parts.time, payment.atMillis);
+  linkReceived(parts.explorer, payment);
+  if (payment.atMillis !== undefined) {
+    setTime(parts.time, payment.atMillis);
+  }
   setOptional(parts.memo, payment.memo);
-}
-
-function fillWho(element, words, address) {
-  element.title = address;
-  setText(element, say(words, nameOf(address) ?? shortened(address)));
 }

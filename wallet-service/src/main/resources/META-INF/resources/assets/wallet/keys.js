@@ -1,7 +1,7 @@
 // API keys: who may call, and what each may do.
 import { call, explain, get, keepKey, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText, timeText } from "./dom.js";
-import { look, status } from "./network.js";
+import { loadStatus, status } from "./network.js";
 import { showSecret } from "./secret.js";
 
 const ROLES = {
@@ -86,6 +86,6 @@ async function make(parts, refresh) {
     keepKey(key.secret);
   }
   await showSecret(key.secret, "secretKeyHelp", alone ? "secretKeyKept" : "");
-  await look();
+  await loadStatus();
   await refresh();
 }

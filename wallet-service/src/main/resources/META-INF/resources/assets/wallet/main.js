@@ -1,15 +1,18 @@
-// The page: which view is shown, and that it stays fresh. A view is { root, refresh?(moved), mayLeave?() }.
-import { NoAnswer, Problem, apiKey, explain, get, keepKey } from "./api.js";
-import { announce, copy, say, setText } from "./dom.js";
-import { isHearing, listen } from "./events.js";
-import { keyView } from "./key.js";
-import { height, look, lookAtContacts, status } from "./network.js";
+// Shows the view of the current URL and keeps it up to date. A view is { root, refresh?(), poll?(), mayLeave?() }:
+// `refresh` reloads all its data after a change, and `poll` reloads the small part that no event announces.
 import { administrationView } from "./administration.js";
+import { NoAnswer, Problem, apiKey, explain, get, keepKey } from "./api.js";
 import { approvalsView } from "./approvals.js";
 import { backupsView } from "./backups.js";
 import { contactsView } from "./contacts.js";
 import { createView } from "./create.js";
+import { announce, copy, say, setText, updateTimes } from "./dom.js";
+import { isHearing, listen } from "./events.js";
+import { linkToExplorer } from "./explorer.js";
+import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
+import { loadNames } from "./names.js";
+import { height, loadStatus, status } from "./network.js";
 import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
 import { receiveView } from "./receive.js";
@@ -23,15 +26,18 @@ import { walletView } from "./wallet.js";
 import { walletsView } from "./wallets.js";
 import { webhooksView } from "./webhooks.js";
 
-const REFRESH_MILLIS = 2000;
+/** An idle tab polls little and reloads rarely, which keeps it under 5 MB per hour. */
+const POLL_MILLIS = 5000;
+const RELOAD_MILLIS = 60_000;
+const BURST_MILLIS = 200;
 
-/** While steps are told, the clock is for balances and blocks alone. */
-const CALM_MILLIS = 5000;
-const BURST_MILLIS = 100;
+/** A node's balance may lag behind an event, so the following round reloads too. */
+const RELOADS_PER_CHANGE = 2;
 
 const ROUTES = [
   [/^#?\/?$/, "wallets", walletsView],
   [/^#\/new$/, "wallets", createView],
+  [/^#\/new\/(import)$/, "wallets", createView],
   [/^#\/wallets\/([^/]+)$/, "wallets", walletView],
   [/^#\/wallets\/([^/]+)\/send$/, "wallets", sendView],
   [/^#\/wallets\/([^/]+)\/receive$/, "wallets", receiveView],
@@ -55,8 +61,11 @@ let view = null;
 let shown = null;
 let visits = 0;
 let asking = false;
-let tell = () => {};
-let news = new Promise((resolve) => (tell = resolve));
+let wake = () => {};
+let woken = new Promise((resolve) => (wake = resolve));
+let reloadsDue = 0;
+let reloadedAt = 0;
+let statusAtReload = null;
 
 async function route() {
   if (location.hash && !location.hash.startsWith("#/")) {
@@ -81,7 +90,9 @@ async function route() {
   }
   let next;
   try {
-    await lookAround();
+    await loadStatus();
+    await Promise.all([loadFrame(), loadNames()]);
+    showStatus();
     next = make
       ? await make(...pattern.exec(location.hash).slice(1).map(decodeURIComponent))
       : problemView(new Error(say("problemPage")));
@@ -90,6 +101,9 @@ async function route() {
   }
   if (visit === visits) {
     enter(next);
+    if (reloadsDue > 0) {
+      wake();
+    }
   }
 }
 
@@ -128,60 +142,79 @@ async function stepOut() {
 function problemView(failure) {
   const parts = copy("view-problem");
   explain(parts.problem, failure);
-  return { root: parts.root, refresh: failure instanceof NoAnswer ? route : undefined };
+  const retry = failure instanceof NoAnswer || failure.code === "no-node" ? route : undefined;
+  return { root: parts.root, refresh: retry, poll: retry };
 }
 
-/** What stands around every view. */
-async function lookAround() {
-  const moved = await look();
-  const [vault, approvals] = await Promise.all([
-    get("/vault"),
-    get("/approvals?state=awaiting-approval"),
-    moved ? lookAtContacts() : null,
-  ]);
-  showAround(vault, approvals.approvals.length);
-  return moved;
-}
-
-function showAround(vault, waiting) {
-  const { network, nodes } = status();
-  document.getElementById("notice-silent").hidden = true;
+/** The parts around the view that the status does not cover. */
+async function loadFrame() {
+  statusAtReload = status();
+  const [vault, { approvals }] = await Promise.all([get("/vault"), get("/approvals?state=awaiting-approval")]);
   document.getElementById("notice-locked").hidden = !vault.locked;
   const count = document.getElementById("approvals-count");
-  count.hidden = waiting === 0;
-  setText(count, String(waiting));
-  const trouble = document.getElementById("notice-nodes");
-  trouble.hidden = nodes.some((node) => node.usable);
-  setText(trouble.lastElementChild, nodes.map((node) => `${node.url}: ${node.reason ?? ""}`).join(" · "));
+  count.hidden = approvals.length === 0;
+  setText(count, String(approvals.length));
+  reloadedAt = Date.now();
+}
+
+function showStatus() {
+  const { network, ready } = status();
+  document.getElementById("notice-silent").hidden = true;
+  document.getElementById("notice-nodes").hidden = ready;
   const tip = height();
   setText(
     document.getElementById("network"),
-    network ? say("networkIs", network.name, tip < 0 ? "?" : tip.toLocaleString("en")) : say("networkUnknown"),
+    ready ? say("networkIs", network.name, tip.toLocaleString("en")) : say("networkUnknown"),
   );
   document.getElementById("with-key").hidden = !apiKey();
 }
 
-/** By the clock, and sooner when the wallet tells of a step; one round at a time. */
+function changed() {
+  reloadsDue = RELOADS_PER_CHANGE;
+  wake();
+}
+
+/** Runs one round at a time: on a timer, and sooner after a change. */
 async function keepFresh() {
   for (;;) {
-    await Promise.race([pause(isHearing() ? CALM_MILLIS : REFRESH_MILLIS), news]);
-    // Steps come in bursts: those of one moment are looked at together.
+    await Promise.race([pause(POLL_MILLIS), woken]);
+    // Events come in bursts, and one round handles a whole burst.
     await pause(BURST_MILLIS);
-    news = new Promise((resolve) => (tell = resolve));
-    await refresh();
+    woken = new Promise((resolve) => (wake = resolve));
+    if (document.visibilityState === "visible" && view?.refresh) {
+      await refresh(view);
+    }
   }
 }
 
-async function refresh() {
+function needsReload(before, now) {
+  const newBlock = before.followedHeight !== now.followedHeight;
+  const countsBlocks = content.querySelector("[data-confirming]");
+  const missedEvents = !isHearing() && (newBlock || before.openTransfers !== now.openTransfers);
+  return reloadsDue > 0 || missedEvents || (newBlock && countsBlocks) || Date.now() - reloadedAt > RELOAD_MILLIS;
+}
+
+async function refresh(current) {
   try {
-    if (document.visibilityState === "visible" && view?.refresh) {
-      const asked = view;
-      const moved = await lookAround();
-      if (view === asked) {
-        await view.refresh(moved);
-      }
+    updateTimes();
+    const before = status();
+    await loadStatus();
+    showStatus();
+    if (before.ready !== status().ready) {
+      reloadsDue = RELOADS_PER_CHANGE;
+      await loadNames();
+    }
+    if (view !== current) {
+      return;
+    }
+    if (needsReload(statusAtReload, status())) {
+      reloadsDue = Math.max(0, reloadsDue - 1);
+      await Promise.all([loadFrame(), current.refresh()]);
+    } else {
+      await current.poll?.();
     }
   } catch (failure) {
+    reloadsDue = RELOADS_PER_CHANGE;
     document.getElementById("notice-silent").hidden = !(failure instanceof NoAnswer);
     if (failure instanceof Problem && failure.status === 401) {
       route();
@@ -208,7 +241,10 @@ document.getElementById("forget-key").addEventListener("click", () => {
   route();
 });
 offerThemes(document.getElementById("themes"));
+linkToExplorer(document.getElementById("explorer"), "/");
 addEventListener("hashchange", route);
+addEventListener("wallet-changed", changed);
+document.addEventListener("visibilitychange", changed);
 await route();
-listen(() => tell());
+listen(changed);
 keepFresh();

@@ -1,41 +1,33 @@
-// What the page knows of the network and the names in the address book, shared by its views.
+// The last known status of the wallet and its network, shared by all views.
 import { get } from "./api.js";
 
-const known = { status: null, contacts: [] };
+let known = null;
 
 export function symbol() {
-  return known.status?.network?.coinSymbol ?? "";
+  return known?.network?.coinSymbol ?? "";
 }
 
 export function status() {
-  return known.status;
+  return known;
 }
 
-/** Asks for the wallet's state; tells whether the chain or the transfers have moved since the last time. */
-export async function look() {
-  const before = mark(known.status);
-  known.status = await get("/status");
-  return before !== mark(known.status);
+export async function loadStatus() {
+  known = await get("/status");
 }
 
 export function height() {
-  return Math.max(-1, ...(known.status?.nodes ?? []).filter((node) => node.usable).map((node) => node.height ?? -1));
+  const heights = known.nodes.filter((node) => node.usable).map((node) => node.height);
+  return Math.max(known.followedHeight ?? 0, ...heights);
 }
 
-export async function lookAtContacts() {
-  known.contacts = (await get("/contacts")).contacts;
-  return known.contacts;
-}
-
-export function contacts() {
-  return known.contacts;
-}
-
-/** The name that the address book has for an address. */
-export function nameOf(address) {
-  return known.contacts.find((contact) => contact.address === address)?.name ?? null;
-}
-
-function mark(state) {
-  return state && [state.openTransfers, ...state.nodes.map((node) => node.tip)].join();
+/** Gets something that only a node knows, or the fallback while there is no node. The page has a notice for that. */
+export async function getFromNode(path, fallback) {
+  try {
+    return known.ready ? await get(path) : fallback;
+  } catch (failure) {
+    if (failure.code === "no-node") {
+      return fallback;
+    }
+    throw failure;
+  }
 }

@@ -4,22 +4,30 @@ import { isEither, parseCoins, parseNumber } from "./money.js";
 
 const MAX_MON_DIGITS = 19;
 
-/** The payments of a text, each with the number of its line, and their sum. */
-export function readPayments(text) {
-  const { separator, names, rows } = readTable(text);
+/** The payments of a text, each with its line number. A line that cannot be read has a `problem`. */
+export function readPayments(text, isName = () => false) {
+  const { separator, names, rows } = readTable(text, isName);
   const inCoins = names.includes("coins");
   if (inCoins === names.includes("amount")) {
     throw new Unclear("payoutColumns");
   }
-  const isPoint = separator === ",";
-  const lines = rows.map(({ line, cells }) => ({
-    line,
-    recipient: cells.recipient,
-    mon: inCoins ? known(parseCoins(cells.coins, isPoint), cells.coins, line, isPoint) : wholeMon(cells.amount, line),
-    memo: cells.memo ?? "",
-    fee: cells.fee ? wholeMon(cells.fee, line) : null,
-  }));
-  return { lines, total: lines.reduce((sum, { mon }) => sum + mon, 0n) };
+  return rows.map((row) => readPayment(row, inCoins, separator === ","));
+}
+
+function readPayment({ line, cells, problem }, inCoins, isPoint) {
+  const payment = { line, recipient: cells.recipient, memo: cells.memo ?? "", problem };
+  if (problem) {
+    return payment;
+  }
+  try {
+    const mon = inCoins ? known(parseCoins(cells.coins, isPoint), cells.coins, line, isPoint) : wholeMon(cells.amount, line);
+    return { ...payment, mon, fee: cells.fee ? wholeMon(cells.fee, line) : null };
+  } catch (failure) {
+    if (failure instanceof Unclear) {
+      return { ...payment, problem: failure };
+    }
+    throw failure;
+  }
 }
 
 /** The same payments as the wallet reads them without a doubt (RFC 4180). */

@@ -1,17 +1,19 @@
 // Many payments from one text: what is in it, a last look, and one request that is paid once however often it is sent.
 import { call, explain, freshName, get } from "./api.js";
 import { Unclear } from "./csv.js";
-import { announce, ask, copy, fillList, once, say, setShort, setText, setTime } from "./dom.js";
+import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
+import { loadFees } from "./fees.js";
 import { sentence, show } from "./money.js";
+import { labelOf, isName } from "./names.js";
 import { symbol } from "./network.js";
 import { readPayments, writePayments } from "./payments.js";
+import { checkPayout, showPayout } from "./payout-preview.js";
 import { showStates } from "./payouts.js";
 import { readText } from "./textfile.js";
 
 /** What the browser keeps for a tab has room for this, whatever else is kept. */
 const MAX_CHARACTERS = 2 * 1024 * 1024;
 const MAX_LINES = 10_000;
-const PREVIEWED = 5;
 const UNFINISHED = "rensa.unfinished-payout.";
 
 export async function payoutView(id) {
@@ -22,7 +24,7 @@ export async function payoutView(id) {
     throw new Error(say("watchCannotSend"));
   }
   const form = { id, path, parts, name: freshName() };
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
   parts.accountField.hidden = wallet.accounts.length < 2;
   parts.account.append(
@@ -31,23 +33,28 @@ export async function payoutView(id) {
   parts.file.addEventListener("change", () => {
     parts.encoding.value = "";
     parts.encodingField.hidden = true;
-    readFile(parts);
+    readFile(form);
   });
-  parts.encoding.addEventListener("change", () => readFile(parts));
-  parts.text.addEventListener("input", () => preview(parts));
+  parts.encoding.addEventListener("change", () => readFile(form));
+  parts.text.addEventListener("input", () => preview(form));
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();
     once(parts.review, () => review(form));
   });
   parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(form, unfinished(id))));
   showUnfinished(form);
-  const refresh = () => showEarlier(parts, path);
+  parts.account.addEventListener("change", () => preview(form));
+  const refresh = async () => {
+    [form.wallet, form.fees] = await Promise.all([get(path), loadFees(), showEarlier(parts, path)]);
+    parts.review.disabled = !form.fees;
+  };
   await refresh();
   return { root: parts.root, refresh };
 }
 
 /** Takes over the chosen file's text. Where its encoding is not certain, the reader chooses one and sees the memos. */
-async function readFile(parts) {
+async function readFile(form) {
+  const { parts } = form;
   const [file] = parts.file.files;
   if (!file) {
     return;
@@ -58,7 +65,7 @@ async function readFile(parts) {
       throw new Unclear("payoutTooLong");
     }
     parts.text.value = await readText(file, parts.encoding.value);
-    preview(parts);
+    preview(form);
   } catch (failure) {
     if (!(failure instanceof Unclear)) {
       throw failure;
@@ -69,27 +76,30 @@ async function readFile(parts) {
   }
 }
 
-/** Shows the sum and the first lines of what was given, or what is wrong with it. */
-function preview(parts) {
-  parts.error.replaceChildren();
-  const payout = read(parts.text.value);
-  const isPayout = typeof payout !== "string";
-  parts.preview.hidden = !isPayout;
-  if (!isPayout) {
-    parts.error.textContent = parts.text.value.trim() ? payout : "";
-    return;
+/** Shows the preview and its problems. Returns the payout if it can be paid. */
+function preview({ parts, wallet, fees }) {
+  const payments = read(parts.text.value);
+  parts.preview.hidden = typeof payments === "string";
+  if (parts.preview.hidden) {
+    setText(parts.error, payments);
+    return null;
   }
-  setText(parts.sum, say("payoutSum", payout.lines.length.toLocaleString("en"), sentence(payout.total, symbol())));
-  const first = payout.lines.slice(0, PREVIEWED).map((line, at) => ({ ...line, at }));
-  fillList(parts.lines, first, (line) => line.at, () => copy("item-payout-line"), (item, line) => {
-    setText(item.number, String(line.at + 1));
-    setShort(item.recipient, line.recipient);
-    setText(item.memo, line.memo);
-    show(item.amount, line.mon, symbol());
-  });
+  const payout = checkPayout(payments, fees);
+  showPayout(parts, payout);
+  const problem = problemOf(payout, wallet.accounts[parts.account.selectedIndex]);
+  setText(parts.error, problem);
+  return problem ? null : payout;
 }
 
-/** The lines and their sum, or a sentence that says what is wrong. The wallet judges each line anew. */
+function problemOf({ wrong, amounts, fees }, { pendingBalance }) {
+  if (wrong.length > 0) {
+    return say("payoutProblems", wrong.length.toLocaleString("en"));
+  }
+  const tooMuch = pendingBalance !== undefined && amounts + fees > BigInt(pendingBalance);
+  return tooMuch ? say("amountTooMuch", sentence(pendingBalance, symbol())) : "";
+}
+
+/** The payments, or a sentence that says why the text is not a table of payments. */
 function read(text) {
   if (!text.trim()) {
     return say("payoutMissing");
@@ -98,8 +108,8 @@ function read(text) {
     return say("payoutTooLong");
   }
   try {
-    const payout = readPayments(text);
-    const { length } = payout.lines;
+    const payout = readPayments(text, isName);
+    const { length } = payout;
     return length === 0 || length > MAX_LINES ? say(length === 0 ? "payoutNoLines" : "payoutTooLong") : payout;
   } catch (failure) {
     if (failure instanceof Unclear) {
@@ -111,18 +121,17 @@ function read(text) {
 
 async function review(form) {
   const { parts } = form;
-  preview(parts);
-  const payout = read(parts.text.value);
-  if (typeof payout === "string") {
-    parts.error.textContent = payout;
+  const payout = preview(form);
+  if (!payout) {
     parts.text.focus();
     return;
   }
-  const count = payout.lines.length.toLocaleString("en");
-  const detail = say("payoutConfirmHelp", count, sentence(payout.total, symbol()));
+  const total = payout.amounts + payout.fees;
+  const count = payout.valid.length.toLocaleString("en");
+  const detail = say("payoutSum", count, sentence(total, symbol()));
   if (await ask(say("payoutConfirm"), detail, say("payoutPay"))) {
-    const request = { name: form.name, account: parts.account.value, text: writePayments(payout.lines), count };
-    await deliver(form, { ...request, total: payout.total.toString(), places: payout.lines.map(({ line }) => line) });
+    const request = { name: form.name, account: parts.account.value, text: writePayments(payout.valid), count };
+    await deliver(form, { ...request, total: total.toString(), places: payout.valid.map(({ line }) => line) });
   }
 }
 

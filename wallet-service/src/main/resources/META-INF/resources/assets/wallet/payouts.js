@@ -1,8 +1,10 @@
 // A payout's report: how many of its lines are in which state, and each line.
 import { explainReason, get } from "./api.js";
-import { copy, fillList, once, say, setOptional, setShort, setText, setTime } from "./dom.js";
+import { copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
+import { linkTransfer } from "./explorer.js";
 import { show } from "./money.js";
-import { nameOf, symbol } from "./network.js";
+import { labelOf, showParty } from "./names.js";
+import { symbol } from "./network.js";
 import { showState, stateColour, stateName } from "./states.js";
 
 const PAGE = 100;
@@ -13,7 +15,7 @@ export async function payoutReportView(walletId, id) {
   const parts = copy("view-payout-report");
   const wallet = await get(path);
   let shown = PAGE;
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
   parts.all.href = `#${path}/payouts`;
   const refresh = () => showReport(parts, `${path}/payouts/${encodeURIComponent(id)}`, shown);
@@ -46,13 +48,8 @@ async function showReport(parts, path, most) {
 function fillLine(item, { transfer, number }) {
   setText(item.number, `${number}.`);
   item.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
-  const name = nameOf(transfer.recipient);
-  if (name) {
-    setText(item.to, name);
-    item.to.title = transfer.recipient;
-  } else {
-    setShort(item.to, transfer.recipient);
-  }
+  showParty(item.to, transfer.recipient);
+  linkTransfer(item.explorer, transfer);
   show(item.amount, transfer.amount, symbol());
   showState(item.state, transfer);
   item.reason.hidden = !transfer.reasonCode;

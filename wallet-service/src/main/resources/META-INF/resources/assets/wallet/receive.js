@@ -1,7 +1,9 @@
 // A wallet's addresses to be paid at, to be read, copied or scanned.
 import { get } from "./api.js";
-import { copy, copyText, say, setText, setWhole } from "./dom.js";
-import { show } from "./money.js";
+import { copy, copyText, say, setOptional, setText, setWhole } from "./dom.js";
+import { incomingOf } from "./incoming.js";
+import { sentence, show } from "./money.js";
+import { labelOf } from "./names.js";
 import { symbol } from "./network.js";
 import { addressOf } from "./place.js";
 
@@ -10,7 +12,7 @@ export async function receiveView(id) {
   const parts = copy("view-receive");
   let wallet = await get(path);
   const account = () => wallet.accounts[parts.account.selectedIndex];
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
   parts.accountField.hidden = wallet.accounts.length < 2;
   parts.account.append(
@@ -25,17 +27,23 @@ export async function receiveView(id) {
   parts.account.addEventListener("change", showAccount);
   parts.copy.addEventListener("click", () => copyText(account().address));
   showAccount();
-  return {
-    root: parts.root,
-    refresh: async () => {
-      wallet = await get(path);
-      showBalance(parts, account());
-    },
+  const loadIncoming = incomingOf(path);
+  const refresh = async () => {
+    const { payments } = await loadIncoming();
+    wallet = await get(path);
+    showBalance(parts, account());
+    const sum = payments
+      .filter((payment) => payment.account === account().index && !payment.missingSince)
+      .reduce((total, payment) => total + BigInt(payment.amount), 0n);
+    setOptional(parts.incoming, sum ? say("incoming", sentence(sum, symbol())) : "");
   };
+  await refresh();
+  return { root: parts.root, refresh, poll: refresh };
 }
 
 function showBalance(parts, account) {
   if (account.balance === undefined) {
+    delete parts.balance.dataset.shown;
     setText(parts.balance, say("unknownBalance"));
   } else {
     show(parts.balance, account.balance, symbol());

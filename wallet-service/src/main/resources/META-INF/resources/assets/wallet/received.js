@@ -1,23 +1,54 @@
 // One payment that came in: from whom, in which block, and how sure it is.
 import { get } from "./api.js";
 import { copy, say, setOptional, setText, timeText } from "./dom.js";
+import { linkReceived } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
+import { incomingOf } from "./incoming.js";
 import { show } from "./money.js";
+import { labelOf } from "./names.js";
 import { status, symbol } from "./network.js";
-import { showReceivedState } from "./states.js";
+import { confirmationsText, showReceivedState } from "./states.js";
 
 export async function receivedView(walletId, id) {
   const path = `/wallets/${encodeURIComponent(walletId)}`;
   const parts = copy("view-received");
   const wallet = await get(path);
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
-  const refresh = async () => showPayment(parts, await get(`${path}/received/${encodeURIComponent(id)}`), wallet);
+  const loadIncoming = incomingOf(path);
+  let payment;
+  const refresh = async () => {
+    const incoming = payment?.block ? [] : (await loadIncoming()).payments;
+    const pending = incoming.find((each) => each.id === id);
+    payment = await load(path, id, pending, payment);
+    showPayment(parts, payment, wallet);
+  };
   await refresh();
-  return { root: parts.root, refresh };
+  return { root: parts.root, refresh, poll: refresh };
+}
+
+/** The stored payment, or else the pending one. A pending payment that vanished was dropped or replaced. */
+async function load(path, id, pending, before) {
+  const checkedHeight = status().followedHeight;
+  if (pending) {
+    const { received } = await get(`${path}/received`);
+    return received.find((each) => each.id === id) ?? { ...pending, checkedHeight };
+  }
+  if (before && !before.block && before.checkedHeight === checkedHeight) {
+    return { ...before, state: "dropped" };
+  }
+  try {
+    return await get(`${path}/received/${encodeURIComponent(id)}`);
+  } catch (failure) {
+    if (before && failure.code === "unknown-payment") {
+      return { ...before, checkedHeight, state: "dropped" };
+    }
+    throw failure;
+  }
 }
 
 function showPayment(parts, payment, wallet) {
+  linkReceived(parts.explorer, payment);
   showReceivedState(parts.state, payment);
   show(parts.amount, payment.amount, symbol(), "+");
   const gone = payment.formerChain || payment.state === "orphaned";
@@ -32,6 +63,9 @@ function helpOf(payment) {
   }
   if (payment.state === "orphaned") {
     return say("orphanedHelp");
+  }
+  if (!payment.block) {
+    return say("incomingHelp");
   }
   return payment.state === "final" ? "" : say("notFinalHelp", status().confirmations);
 }
@@ -50,10 +84,12 @@ function facts(payment, wallet) {
     all.push([say("memo"), text(payment.memo)]);
   }
   if (payment.confirmations !== undefined) {
-    all.push([say("confirmations"), text(say("confirmationsOf", payment.confirmations, status().confirmations))]);
+    all.push([say("confirmations"), text(confirmationsText(payment))]);
   }
-  all.push([say("inBlock"), (element) => fillBlock(element, payment)]);
-  all.push([say("blockTime"), text(timeText(payment.atMillis))]);
+  if (payment.block) {
+    all.push([say("inBlock"), (element) => fillBlock(element, payment)]);
+    all.push([say("blockTime"), text(timeText(payment.atMillis))]);
+  }
   if (payment.kind === "payment") {
     all.push([say("transactionId"), (element) => fillCode(element, payment.id)]);
   }

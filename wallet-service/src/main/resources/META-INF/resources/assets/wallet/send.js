@@ -1,11 +1,13 @@
 // A payment: form, confirmation with the whole address, and one request that is paid once however often it is sent.
 import { call, explain, freshName, get } from "./api.js";
 import { announce, copy, decide, once, say, setText, setWhole } from "./dom.js";
+import { fillAddress } from "./facts.js";
+import { MAX_MEMO_BYTES, bytesOf, feeFor, loadFees, timeFor } from "./fees.js";
 import { amountProblem, coins, parseCoins, sentence, show } from "./money.js";
-import { contacts, nameOf, symbol } from "./network.js";
-import { addressOf } from "./place.js";
+import { labelOf, nameOf, resolve } from "./names.js";
+import { symbol } from "./network.js";
+import { offerRecipients } from "./recipients.js";
 
-const MAX_MEMO_BYTES = 256;
 const UNFINISHED = "rensa.unfinished.";
 
 export async function sendView(id) {
@@ -14,14 +16,24 @@ export async function sendView(id) {
   if (wallet.watchOnly) {
     throw new Error(say("watchCannotSend"));
   }
-  const form = { id, parts, wallet, name: freshName() };
-  setText(parts.wallet, wallet.label);
+  const [fees, policy] = await Promise.all([loadFees(), get(`/wallets/${encodeURIComponent(id)}/policy`)]);
+  const form = { id, parts, wallet, fees, policy, sendsAll: false, name: freshName() };
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#/wallets/${encodeURIComponent(id)}`;
   setText(parts.symbol, symbol() && `(${symbol()})`);
-  parts.contacts.append(...contacts().map((contact) => new Option(contact.name, contact.address)));
   fillAccounts(parts, wallet);
-  parts.account.addEventListener("change", () => showAvailable(form));
-  parts.urgency.addEventListener("change", () => (parts.ownFee.hidden = parts.urgency.value !== "own"));
+  offerRecipients(parts, wallet.accounts.length === 1 ? wallet.address : null);
+  parts.amount.addEventListener("input", () => (form.sendsAll = false));
+  parts.all.addEventListener("click", () => {
+    form.sendsAll = true;
+    showCost(form);
+  });
+  parts.form.addEventListener("input", ({ target }) => {
+    if (target.hasAttribute("aria-invalid")) {
+      judge(target, target.closest(".field").querySelector(".error"), "");
+    }
+    showCost(form);
+  });
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();
     once(parts.review, () => review(form));
@@ -29,14 +41,14 @@ export async function sendView(id) {
   parts.askAgain.addEventListener("click", () =>
     once(parts.askAgain, () => deliver(form, unfinished(id))),
   );
-  showAvailable(form);
+  showCost(form);
   showUnfinished(form);
-  return { root: parts.root, refresh: () => refresh(form) };
+  return { root: parts.root, refresh: () => refresh(form), poll: () => refresh(form) };
 }
 
 async function refresh(form) {
-  form.wallet = await get(`/wallets/${encodeURIComponent(form.id)}`);
-  showAvailable(form);
+  [form.wallet, form.fees] = await Promise.all([get(`/wallets/${encodeURIComponent(form.id)}`), loadFees()]);
+  showCost(form);
 }
 
 function fillAccounts(parts, wallet) {
@@ -50,67 +62,72 @@ function account(form) {
   return form.wallet.accounts[form.parts.account.selectedIndex];
 }
 
-function showAvailable(form) {
-  const { pendingBalance } = account(form);
-  setText(
-    form.parts.available,
-    pendingBalance === undefined ? say("unknownBalance") : say("available", sentence(pendingBalance, symbol())),
-  );
+/** The chosen fee in mon, or null while it is unknown. */
+function feeOf({ parts, fees }) {
+  const urgency = parts.form.elements.urgency.value;
+  return urgency === "own" ? parseCoins(parts.fee.value) : fees && feeFor(fees, urgency, parts.memo.value);
 }
 
-/** Reads the form, shows what is wrong with it or else asks for a last look, and pays. */
+/** Shows fee, total and time. After "Send all", the amount follows the fee until the user edits it. */
+function showCost(form) {
+  const { parts, fees } = form;
+  const { pendingBalance } = account(form);
+  const known = pendingBalance !== undefined;
+  const fee = feeOf(form);
+  const text = (mon) => (mon === null ? "–" : sentence(mon, symbol()));
+  const time = (mon) => (fees && mon !== null ? timeFor(fees, mon, parts.memo.value) : "–");
+  if (form.sendsAll && known) {
+    const rest = BigInt(pendingBalance) - (fee ?? 0n);
+    parts.amount.value = coins(rest > 0n ? rest : 0n);
+  }
+  const mon = parseCoins(parts.amount.value);
+  setText(parts.available, known ? say("available", text(pendingBalance)) : say("unknownBalance"));
+  for (const urgency of ["next", "soon", "relaxed"]) {
+    setText(parts[urgency], text(fees && feeFor(fees, urgency, parts.memo.value)));
+  }
+  setText(parts.costFee, text(fee));
+  setText(parts.costTime, time(fee));
+  setText(parts.costTotal, text(mon === null || fee === null ? null : mon + fee));
+  parts.ownFee.hidden = parts.form.elements.urgency.value !== "own";
+  parts.all.disabled = !known;
+  parts.review.disabled = !fees;
+}
+
+/** Checks the form, asks for confirmation, and pays exactly the fee that was shown. */
 async function review(form) {
   const { parts } = form;
   parts.error.replaceChildren();
   const order = read(form);
-  if (!order || !(await isAddress(parts, order.recipient))) {
+  if (!order) {
     parts.form.querySelector("[aria-invalid=true]")?.focus();
     return;
   }
   if (await decide(confirmation(form, order))) {
-    const body = JSON.stringify(order.body);
-    const request = { name: form.name, recipient: order.recipient, mon: order.mon.toString(), body: body.slice(0, -1) };
-    if (order.fee !== null) {
-      request.body += `,"fee":${order.fee}`;
-    }
-    request.body += "}";
-    await deliver(form, request);
+    const { recipient, mon, fee, memo } = order;
+    const fields = JSON.stringify({ recipient, coins: coins(mon), account: account(form).index, memo });
+    // JSON.stringify cannot write a BigInt.
+    const body = `${fields.slice(0, -1)},"fee":${fee}}`;
+    await deliver(form, { name: form.name, recipient, mon: mon.toString(), body });
   }
 }
 
-/** The order, or null with each wrong field saying what is wrong with it. */
+/** Returns the order, or null after marking each invalid field. */
 function read(form) {
   const { parts } = form;
-  const recipient = resolve(parts.recipient.value);
+  const { address, problem } = resolve(parts.recipient.value);
   const mon = parseCoins(parts.amount.value);
-  const fee = parts.urgency.value === "own" ? parseCoins(parts.fee.value) : null;
+  const fee = feeOf(form);
   const memo = parts.memo.value;
-  const right = [
-    judge(parts.recipient, parts.recipientError, recipient ? "" : say("recipientMissing")),
-    judge(parts.amount, parts.amountError, sumProblem(form, mon)),
-    judge(parts.fee, parts.feeError, parts.urgency.value === "own" && fee === null ? say(amountProblem(parts.fee.value)) : ""),
+  const valid = [
+    judge(parts.recipient, parts.recipientError, problem ? say(problem) : ""),
+    judge(parts.amount, parts.amountError, sumProblem(form, mon, fee ?? 0n)),
+    judge(parts.fee, parts.feeError, fee === null ? say(amountProblem(parts.fee.value)) : ""),
     judge(parts.memo, parts.memoError, memoProblem(memo)),
   ];
-  if (right.includes(false)) {
-    return null;
-  }
-  const body = { recipient, coins: coins(mon), account: account(form).index };
-  if (memo) {
-    body.memo = memo;
-  }
-  // What the wallet does by itself is left to it.
-  if (fee === null && parts.urgency.value !== "soon") {
-    body.urgency = parts.urgency.value;
-  }
-  return { body, recipient, mon, fee, memo, urgency: parts.urgency.selectedOptions[0].textContent };
+  return valid.includes(false) ? null : { recipient: address, mon, fee, memo };
 }
 
-function resolve(text) {
-  const wanted = text.trim();
-  return contacts().find((contact) => contact.name === wanted)?.address ?? wanted;
-}
-
-function sumProblem(form, mon) {
+function sumProblem(form, mon, fee) {
   if (!form.parts.amount.value.trim()) {
     return say("amountMissing");
   }
@@ -121,13 +138,13 @@ function sumProblem(form, mon) {
     return say("amountNone");
   }
   const { pendingBalance } = account(form);
-  return pendingBalance !== undefined && mon > BigInt(pendingBalance)
+  return pendingBalance !== undefined && mon + fee > BigInt(pendingBalance)
     ? say("amountTooMuch", sentence(pendingBalance, symbol()))
     : "";
 }
 
 function memoProblem(memo) {
-  const bytes = new TextEncoder().encode(memo).length;
+  const bytes = bytesOf(memo);
   return bytes > MAX_MEMO_BYTES ? say("memoLong", bytes) : "";
 }
 
@@ -140,23 +157,6 @@ function judge(field, error, problem) {
   return !problem;
 }
 
-/** The wallet draws codes of this network's addresses alone, so it can say beforehand what is wrong with one. */
-async function isAddress(parts, address) {
-  try {
-    const answer = await fetch(addressOf(`/accounts/${encodeURIComponent(address)}/qr.svg`));
-    if (answer.status !== 400) {
-      return true;
-    }
-    const problem = await answer.json();
-    judge(parts.recipient, parts.recipientError, problem.detail);
-    explain(parts.recipientError, { code: problem.code, message: problem.detail });
-    return false;
-  } catch {
-    // Without an answer the payment itself will tell.
-    return true;
-  }
-}
-
 function confirmation(form, order) {
   const parts = copy("dialog-send");
   show(parts.amount, order.mon, symbol());
@@ -167,7 +167,11 @@ function confirmation(form, order) {
   const from = account(form);
   const label = form.wallet.accounts.length > 1 ? ` · ${from.label ?? say("accountNumber", from.index)}` : "";
   parts.from.textContent = form.wallet.label + label;
-  parts.fee.textContent = order.fee === null ? order.urgency : sentence(order.fee, symbol());
+  parts.fee.textContent = sentence(order.fee, symbol());
+  parts.total.textContent = sentence(order.mon + order.fee, symbol());
+  const { approvalAbove } = form.policy;
+  const waits = approvalAbove !== undefined && order.mon + order.fee > BigInt(approvalAbove);
+  parts.time.textContent = waits ? say("afterApproval") : timeFor(form.fees, order.fee, order.memo);
   parts.memoRow.hidden = !order.memo;
   parts.memo.textContent = order.memo;
   return parts;
@@ -216,7 +220,7 @@ function showUnfinished(form) {
   parts.unfinished.hidden = !request;
   parts.form.hidden = Boolean(request);
   if (request) {
-    setWhole(parts.unfinishedTo, request.recipient);
+    fillAddress(parts.unfinishedTo, request.recipient);
     show(parts.unfinishedAmount, request.mon, symbol());
   }
 }

@@ -2,6 +2,8 @@
 import { call, explain, get, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setShort, setText } from "./dom.js";
 import { amountProblem, coins, parseCoins } from "./money.js";
+import { labelOf, nameOf, resolve } from "./names.js";
+import { status } from "./network.js";
 
 const LIMITS = ["maxTransfer", "maxDay", "approvalAbove"];
 
@@ -19,6 +21,9 @@ export async function settingsView(id) {
     const renamed = await call("PATCH", path, JSON.stringify({ label: parts.label.value.trim() }));
     setText(parts.wallet, renamed.label);
   });
+  parts.noApprover.hidden = await hasOtherApprover();
+  // Without API keys all callers are one person. An existing limit can still be removed.
+  parts.approvalAbove.disabled = status().access === "loopback" && policy.approvalAbove === undefined;
   let limited = policy.recipients.length > 0;
   submits(parts.policy, parts.policyError, async () => {
     const wanted = policyOf(parts);
@@ -55,6 +60,13 @@ export async function settingsView(id) {
   return { root: parts.root };
 }
 
+/** Only administrators can list keys. Other callers cannot change limits, so they need no warning. */
+async function hasOtherApprover() {
+  const approves = (key) =>
+    ["approver", "admin"].includes(key.role) && !key.revokedAtMillis && `key:${key.name}` !== status().caller;
+  return get("/keys").then(({ keys }) => keys.some(approves), () => true);
+}
+
 /** Does the work of a form when it is sent, and says so; false as its result means that the reader changed their mind. */
 function submits(form, error, work) {
   form.addEventListener("submit", (event) => {
@@ -73,7 +85,7 @@ function submits(form, error, work) {
 }
 
 function showWallet(parts, wallet, path) {
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   const make = (account) => {
     const item = copy("item-named");
     const name = say("accountNumber", account.index);
@@ -95,6 +107,7 @@ function showPolicy(parts, policy) {
     parts[limit].value = policy[limit] === undefined ? "" : coins(policy[limit]);
   }
   parts.recipients.value = (policy.recipients ?? []).join("\n");
+  setText(parts.recipientNames, (policy.recipients ?? []).map(nameOf).filter(Boolean).join(" · "));
 }
 
 /** The policy as JSON, written by hand because its integers may be longer than a float holds. */
@@ -110,7 +123,10 @@ function policyOf(parts) {
       fields.push(`"${limit}":${mon}`);
     }
   }
-  const recipients = parts.recipients.value.split(/[\s,]+/).filter(Boolean);
+  const recipients = parts.recipients.value
+    .split("\n")
+    .flatMap((line) => resolve(line).address ?? line.split(/[\s,]+/))
+    .filter(Boolean);
   if (recipients.length > 0) {
     fields.push(`"recipients":${JSON.stringify(recipients)}`);
   }

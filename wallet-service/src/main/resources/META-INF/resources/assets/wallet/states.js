@@ -12,6 +12,7 @@ const NAMES = {
   failed: "stateFailed",
   replaced: "stateReplaced",
   expired: "stateExpired",
+  dropped: "stateDropped",
   "awaiting-approval": "stateAwaiting",
 };
 
@@ -31,7 +32,7 @@ export function showState(chip, transfer) {
   const text = isFormer
     ? say("stateFormerChain")
     : transfer.state === "mined" && transfer.confirmations !== undefined
-      ? say("stateMinedDepth", transfer.confirmations, status().confirmations)
+      ? depth(transfer)
       : transfer.cancelling
         ? say("stateCancelling")
         : stateName(transfer.state);
@@ -39,6 +40,7 @@ export function showState(chip, transfer) {
     chip.textContent = text;
   }
   chip.className = `chip ${isFormer ? "warn" : stateColour(transfer.state)}`;
+  chip.toggleAttribute("data-confirming", transfer.state === "mined");
 }
 
 /** The same for a received payment. */
@@ -48,12 +50,23 @@ export function showReceivedState(chip, payment) {
     : payment.state === "orphaned"
       ? say("stateOrphaned")
       : payment.state === "mined" && payment.confirmations !== undefined
-        ? say("stateMinedDepth", payment.confirmations, status().confirmations)
+        ? depth(payment)
         : stateName(payment.state);
   if (chip.textContent !== text) {
     chip.textContent = text;
   }
-  chip.className = `chip ${payment.formerChain || payment.state === "orphaned" ? "bad" : "good"}`;
+  chip.className = `chip ${payment.formerChain || payment.state === "orphaned" ? "bad" : stateColour(payment.state)}`;
+  chip.toggleAttribute("data-confirming", payment.state === "mined");
+}
+
+function depth({ confirmations }) {
+  return say("stateMinedDepth", Math.min(confirmations, status().confirmations), status().confirmations);
+}
+
+/** "2 of 6" until the payment has enough confirmations, then only their number. */
+export function confirmationsText({ confirmations }) {
+  const needed = status().confirmations;
+  return confirmations < needed ? say("confirmationsOf", confirmations, needed) : confirmations.toLocaleString("en");
 }
 
 /** Whether anything may still become of it. */

@@ -1,13 +1,23 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
 import { call, explain, explainReason, get, post } from "./api.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
+import { linkTransfer } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
 import { amountProblem, parseCoins, sentence, show } from "./money.js";
-import { status, symbol } from "./network.js";
-import { isOpen, showState, stateName } from "./states.js";
+import { labelOf } from "./names.js";
+import { symbol } from "./network.js";
+import { confirmationsText, isOpen, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
 const STEP_NAMES = ["stepRequested", "stepReserved", "stepSigned", "stepSubmitted", "stepMined", "stepFinal"];
+const EXPLANATIONS = {
+  requested: "eventRequested",
+  reserved: "eventReserved",
+  signed: "eventSigned",
+  submitted: "eventSubmitted",
+  mined: "eventMined",
+  final: "eventFinal",
+};
 const ENDED = ["failed", "replaced", "expired"];
 
 export async function transferView(id) {
@@ -20,17 +30,18 @@ export async function transferView(id) {
   };
   await refresh();
   wallet = await get(`/wallets/${encodeURIComponent(transfer.walletId)}`);
-  setText(parts.wallet, wallet.label);
+  setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#/wallets/${encodeURIComponent(transfer.walletId)}`;
   parts.raise.addEventListener("click", () => raiseFee(transfer, refresh));
   parts.cancel.addEventListener("click", () => once(parts.cancel, () => cancel(parts, transfer, refresh)));
-  return { root: parts.root, refresh };
+  return { root: parts.root, refresh, poll: refresh };
 }
 
 function showTransfer(parts, transfer) {
   showState(parts.state, transfer);
   show(parts.amount, transfer.amount, symbol());
   showSteps(parts, transfer);
+  linkTransfer(parts.explorer, transfer);
   parts.reason.hidden = !transfer.reasonCode && !transfer.formerChain;
   if (transfer.formerChain && !transfer.reasonCode) {
     parts.reason.className = "notice warn";
@@ -47,9 +58,20 @@ function showTransfer(parts, transfer) {
   fillList(parts.history, transfer.history, (event) => event.version, () => copy("item-event"), (item, event) => {
     setTime(item.time, event.atMillis, false);
     setText(item.state, stateName(event.state));
-    item.state.className = "chip";
+    setText(item.what, say(explanationOf(event, transfer.history[transfer.history.indexOf(event) - 1])));
     setText(item.cause, event.actor && event.actor !== "wallet" ? `${event.cause} (${event.actor})` : event.cause);
   });
+}
+
+function explanationOf(event, before) {
+  const inBlock = (step) => step?.state === "mined" || step?.state === "final";
+  if (inBlock(before) && !inBlock(event)) {
+    return "eventUndone";
+  }
+  if (before && STEPS.includes(event.state) && STEPS.indexOf(event.state) <= STEPS.indexOf(before.state)) {
+    return event.state === "signed" && event.actor !== "wallet" ? "eventChanged" : "eventUpdated";
+  }
+  return EXPLANATIONS[event.state] ?? "eventUnpaid";
 }
 
 /** The way from request to final, as far as the last time through it: a reorganisation goes back. */
@@ -83,7 +105,7 @@ function facts(transfer) {
     all.push([say("memo"), text(transfer.memo)]);
   }
   if (transfer.confirmations !== undefined) {
-    all.push([say("confirmations"), text(say("confirmationsOf", transfer.confirmations, status().confirmations))]);
+    all.push([say("confirmations"), text(confirmationsText(transfer))]);
   }
   if (transfer.height !== undefined) {
     all.push([say("inBlock"), (element) => fillBlock(element, transfer)]);

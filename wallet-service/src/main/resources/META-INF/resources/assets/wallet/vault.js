@@ -36,7 +36,7 @@ export async function vaultView() {
     });
   });
   await refresh();
-  return { root: parts.root, refresh };
+  return { root: parts.root, refresh, poll: refresh };
 }
 
 function showVault(parts, vault) {

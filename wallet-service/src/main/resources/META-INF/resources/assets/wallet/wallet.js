@@ -1,20 +1,21 @@
 // One wallet: balance, ways to pay and to be paid, and what came in and went out.
-import { explain, freshName, get, post } from "./api.js";
-import { announce, copy, fillList, once, say, setOptional, setShort, setText, setTime } from "./dom.js";
+import { get } from "./api.js";
+import { copy, fillList, say, setOptional, setShort, setText, setTime } from "./dom.js";
+import { linkToExplorer } from "./explorer.js";
+import { offerFaucet } from "./faucet.js";
 import { historyOf } from "./history.js";
 import { requested, show } from "./money.js";
+import { FAUCET, labelOf, showParty } from "./names.js";
 import { status, symbol } from "./network.js";
 import { showState } from "./states.js";
 import { kindOf, showBalance } from "./wallets.js";
 
-const FAUCET_COINS = "10";
-
 export async function walletView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-wallet");
-  const showHistory = historyOf(parts, path);
+  const history = historyOf(parts, path);
   const refresh = async () => {
-    const [wallet] = await Promise.all([get(path), showHistory(), showWaiting(parts, id)]);
+    const [wallet] = await Promise.all([get(path), history.refresh(), showWaiting(parts, id)]);
     showWallet(parts, wallet);
     return wallet;
   };
@@ -24,19 +25,21 @@ export async function walletView(id) {
   }
   parts.send.hidden = wallet.watchOnly;
   parts.payouts.hidden = wallet.watchOnly;
-  offerFaucet(parts, wallet);
-  return { root: parts.root, refresh };
+  offerFaucet(parts.faucet, parts.trouble, () => wallet);
+  setShort(parts.address, wallet.address);
+  linkToExplorer(parts.explorer, `/address/${wallet.address}`, [wallet.address]);
+  return { root: parts.root, refresh, poll: history.poll };
 }
 
 function showWallet(parts, wallet) {
-  setText(parts.label, wallet.label);
+  setText(parts.label, labelOf(wallet));
   setOptional(parts.kind, kindOf(wallet));
   showBalance(parts, wallet);
-  if (wallet.balanceProblem) {
-    explain(parts.trouble, { code: "no-node", message: wallet.balanceProblem });
-  } else {
-    parts.trouble.hidden = true;
-  }
+  parts.faucet.hidden = !status().faucetAddress || wallet.id === FAUCET;
+  // The first step for an empty wallet is to get coins.
+  const needsCoins = !parts.faucet.hidden && wallet.balance === 0;
+  parts.faucet.classList.toggle("secondary", !needsCoins);
+  parts.send.classList.toggle("secondary", needsCoins);
   parts.accountsSection.hidden = wallet.accounts.length < 2;
   if (wallet.accounts.length > 1) {
     fillList(parts.accounts, wallet.accounts, (account) => account.index, () => copy("item-account"), fillAccount);
@@ -59,26 +62,10 @@ async function showWaiting(parts, id) {
   parts.waitingSection.hidden = waiting.length === 0;
   fillList(parts.waiting, waiting, (approval) => approval.id, () => copy("item-transfer"), (item, approval) => {
     item.link.href = "#/approvals";
-    setShort(item.to, approval.transfer.recipient);
+    showParty(item.to, approval.transfer.recipient, "toWhom");
     show(item.amount, requested(approval.transfer), symbol());
     showState(item.state, { state: approval.state });
     setTime(item.time, approval.createdAtMillis);
     setOptional(item.memo, approval.transfer.memo);
   });
-}
-
-function offerFaucet(parts, wallet) {
-  parts.faucet.hidden = !status().faucetAddress || wallet.id === "faucet";
-  let name = freshName();
-  parts.faucet.addEventListener("click", () =>
-    once(parts.faucet, async () => {
-      try {
-        await post("/faucet", { address: wallet.address, coins: FAUCET_COINS }, { "Idempotency-Key": name });
-        name = freshName();
-        announce(say("faucetComing"));
-      } catch (failure) {
-        explain(parts.trouble, failure);
-      }
-    }),
-  );
 }

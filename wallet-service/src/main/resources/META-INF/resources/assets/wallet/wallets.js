@@ -1,37 +1,53 @@
 // All wallets with their balances, and the nodes that the balances come from.
-import { get } from "./api.js";
+import { get, post } from "./api.js";
 import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
+import { offerFaucet } from "./faucet.js";
 import { sentence, show } from "./money.js";
+import { FAUCET, loadNames } from "./names.js";
 import { status, symbol } from "./network.js";
 
 /** Balances are asked for one wallet at a time: a page of so many is quick to answer and to read. */
 const PAGE = 24;
 
+const NODE_STATES = {
+  "in-use": "nodeUsable",
+  lagging: "nodeLagging",
+  "other-branch": "nodeOtherBranch",
+  "other-network": "nodeOtherNetwork",
+  "same-node": "nodeDuplicate",
+  unreachable: "nodeUnreachable",
+};
+
 export async function walletsView() {
   const parts = copy("view-wallets");
   let pages = 1;
-  const refresh = async (moved) => {
-    showNodes(parts);
-    if (moved) {
-      await showWallets(parts, pages);
-    }
-  };
+  const refresh = () => showWallets(parts, pages);
+  offerFaucet(parts.faucet, parts.error, testWallet);
   parts.more.addEventListener("click", async () => {
     pages++;
     await showWallets(parts, pages);
   });
-  await refresh(true);
-  return { root: parts.root, refresh };
+  await refresh();
+  return { root: parts.root, refresh, poll: () => showNodes(parts) };
+}
+
+/** Test coins have no value, so this wallet is created without the step of writing down its recovery phrase. */
+async function testWallet() {
+  const label = say("testWallet");
+  const { wallets } = await loadNames();
+  return wallets.find((wallet) => wallet.label === label && !wallet.watchOnly) ?? post("/wallets", { label });
 }
 
 async function showWallets(parts, pages) {
   const most = pages * PAGE;
-  const { wallets } = await get(`/wallets?limit=${most + 1}`);
-  const balances = await Promise.all(wallets.slice(0, most).map((wallet) => get(`/wallets/${encodeURIComponent(wallet.id)}`)));
-  parts.more.hidden = wallets.length <= most;
-  parts.empty.hidden = balances.some((wallet) => wallet.id !== "faucet");
-  // The faucet is everybody's: people's own wallets come first.
-  balances.sort((a, b) => (a.id === "faucet") - (b.id === "faucet"));
+  const own = (await get(`/wallets?limit=${most + 2}`)).wallets.filter((wallet) => wallet.id !== FAUCET);
+  const balances = await Promise.all(own.slice(0, most).map((wallet) => get(`/wallets/${encodeURIComponent(wallet.id)}`)));
+  const hasFaucet = Boolean(status().faucetAddress);
+  parts.root.classList.toggle("first", own.length === 0);
+  parts.more.hidden = own.length <= most;
+  parts.trial.hidden = !hasFaucet;
+  parts.empty.hidden = hasFaucet || own.length > 0;
+  showNodes(parts);
   fillList(parts.list, balances, (wallet) => wallet.id, () => copy("item-wallet"), fillWallet);
 }
 
@@ -45,7 +61,7 @@ function fillWallet(parts, wallet) {
 
 /** What kind of wallet it is, if it is a special one. */
 export function kindOf(wallet) {
-  return wallet.id === "faucet" ? say("faucetChip") : wallet.watchOnly ? say("watchOnly") : "";
+  return wallet.watchOnly ? say("watchOnly") : "";
 }
 
 /** A wallet's or an account's balance, and what becomes of it when everything is mined. */
@@ -72,9 +88,10 @@ function showNodes(parts) {
     () => copy("item-node"),
     (item, node) => {
       setText(item.name, node.name ?? node.url);
-      setText(item.state, say(node.usable ? "nodeUsable" : "nodeLeftOut"));
+      setText(item.state, say(NODE_STATES[node.state]));
       item.state.className = `chip ${node.usable ? "good" : "bad"}`;
-      setText(item.detail, node.usable ? say("nodeHeight", node.height.toLocaleString("en")) : (node.reason ?? ""));
+      setText(item.detail, node.usable ? say("nodeHeight", node.height.toLocaleString("en")) : "");
+      item.state.title = node.reason ?? "";
     },
   );
 }

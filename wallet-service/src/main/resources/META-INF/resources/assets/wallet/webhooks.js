@@ -25,7 +25,7 @@ export async function webhooksView() {
     once(parts.submit, () => make(parts, refresh));
   });
   await refresh();
-  return { root: parts.root, refresh };
+  return { root: parts.root, refresh, poll: refresh };
 }
 
 function showWebhooks(parts, webhooks, wallets, refresh) {

@@ -96,6 +96,7 @@ final class GoodRequests {
         good("POST /wallets/{id}/transfers/{transferId}/fee", raised, "{\"fee\":1000}");
         good("POST /wallets/{id}/transfers/{transferId}/cancel", transfer(), null);
         good("POST /faucet", Map.of(), "{\"address\":\"" + ADDRESS + "\",\"amount\":1}");
+        good("GET /fees", Map.of(), null);
         good("GET /events", Map.of(), null);
     }
 
@@ -122,6 +123,7 @@ final class GoodRequests {
         String payment = JSON.readTree(client.send(list, null).body())
                 .at("/received/0/id")
                 .asText("none");
+        good("GET /wallets/{id}/incoming", Map.of("id", wallet), null);
         good("POST /received/search", Map.of(), null);
         good("GET /received/search", Map.of(), null);
         good("GET /wallets/{id}/received/{paymentId}", Map.of("id", wallet, "paymentId", payment), null);

@@ -23,7 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PayoutReaderTest {
 
     private static final Network NETWORK = new Network(
-            BlockHash.fromHex("ab".repeat(32)), "test", "rns", "RNS", true, Amount.ofMon(1), Amount.ofMon(1), 1, false);
+            BlockHash.fromHex("ab".repeat(32)),
+            "test",
+            "rns",
+            "RNS",
+            true,
+            Amount.ofMon(1),
+            Amount.ofMon(1),
+            1,
+            5000,
+            false);
 
     private static final String AIKO = new Address("rns", PublicKey.fromHex("44".repeat(32))).toString();
 

@@ -38,20 +38,21 @@ class AdministrationPageTest extends PageTestBase {
         page.route(Pattern.compile("/keys(/.*)?$"), route -> answerOfKeys(route, keys));
         page.navigate("/");
         link(page, "Administration").click();
+        assertThat(heading(page)).hasText("Administration");
         Chromium.requireAccessible(page);
         link(page, "API keys").click();
         assertThat(page.getByText("There are no keys")).isVisible();
         assertThat(page.getByLabel("Role")).hasValue("admin");
 
-        page.getByLabel("What it is for").fill("my own");
-        button(page, "Make a key").click();
+        page.getByLabel("Key name").fill("my own");
+        button(page, "Create key").click();
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog.locator("code.secret")).hasText("rnsk_secret");
         assertThat(dialog).containsText("This tab uses it");
         page.keyboard().press("Escape");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "key-secret-en-light");
-        button(page, "I have kept it").click();
+        button(page, "I have saved it").click();
 
         assertThat(page.locator(".plain-rows li")).containsText("my own");
         assertThat(page.locator("body")).not().containsText("rnsk_secret");
@@ -84,7 +85,7 @@ class AdministrationPageTest extends PageTestBase {
             assertThat(page.locator("#said")).hasText("テストが受け取られました。");
             Assertions.assertThat(receiver.messages())
                     .anyMatch(message -> message.body().contains("webhook.test"));
-            page.locator("#said").click();
+            page.locator("#said").dispatchEvent("click");
             Chromium.requireAccessible(page);
             Chromium.shoot(page, "webhooks-ja-phone");
             card.getByText("削除").click();
@@ -101,10 +102,10 @@ class AdministrationPageTest extends PageTestBase {
         look(page, "/backups", "Backup", null);
         Locator passphrase = page.getByLabel("Passphrase for the file").first();
         passphrase.fill(PASSPHRASE);
-        page.getByLabel("The same again").fill("another");
+        page.getByLabel("Repeat the passphrase").fill("another");
         button(page, "Download the backup").click();
         assertThat(page.getByText("The two passphrases differ.")).isVisible();
-        page.getByLabel("The same again").fill(PASSPHRASE);
+        page.getByLabel("Repeat the passphrase").fill(PASSPHRASE);
         Download download =
                 page.waitForDownload(() -> button(page, "Download the backup").click());
 
@@ -115,9 +116,10 @@ class AdministrationPageTest extends PageTestBase {
         page.getByLabel("Backup file")
                 .setInputFiles(new FilePayload("wallet.backup", "application/octet-stream", file));
         page.getByLabel("Passphrase for the file").last().fill(PASSPHRASE);
-        button(page, "Restore it").click();
-        page.getByRole(AriaRole.DIALOG).getByText("Restore it").last().click();
-        assertThat(page.getByText("This wallet has")).isVisible();
+        button(page, "Restore backup").click();
+        page.getByRole(AriaRole.DIALOG).getByText("Restore backup").last().click();
+        assertThat(page.locator("[data-part=restoreError]").getByText("This wallet has"))
+                .isVisible();
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "backups-en-light");
         expectConsoleError("409 (Conflict)");

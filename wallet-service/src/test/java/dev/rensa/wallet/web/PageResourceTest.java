@@ -11,6 +11,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -77,5 +78,20 @@ class PageResourceTest {
                 .statusCode(400)
                 .contentType("application/problem+json")
                 .body("code", equalTo("invalid-address"));
+    }
+
+    @Test
+    void shouldCompressPagesAndListsButNoSecrets() {
+        for (String path : List.of("/", "/assets/wallet/main.js", "/assets/wallet.css", "/status", "/wallets")) {
+            assertThat(get(path).header("Content-Encoding")).as(path).isEqualTo("gzip");
+        }
+
+        var created = given().contentType("application/json")
+                .body("{\"label\":\"plain\"}")
+                .post("/wallets");
+
+        assertThat(created.asString()).contains("mnemonic");
+        assertThat(created.header("Content-Encoding")).isNotEqualTo("gzip");
+        assertThat(get("/webhooks").header("Content-Encoding")).isNotEqualTo("gzip");
     }
 }

@@ -33,8 +33,10 @@ class PayoutPageTest extends PageTestBase {
             async (text) => {
               const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
               try {
-                const { lines } = readPayments(text);
-                const again = readPayments(writePayments(lines)).lines;
+                const lines = readPayments(text);
+                const wrong = lines.find((line) => line.problem);
+                if (wrong) throw wrong.problem;
+                const again = readPayments(writePayments(lines));
                 return again.map(({ recipient, mon, memo }) => [recipient, String(mon), memo]);
               } catch (unclear) {
                 return [unclear.words, ...unclear.values.slice(0, unclear.words === "payoutColumnUnknown" ? 2 : 1)].join(" ");
@@ -52,7 +54,7 @@ class PayoutPageTest extends PageTestBase {
         page.getByLabel("File (CSV)")
                 .setInputFiles(
                         file("recipient,coins,memo\n" + AIKO + ",1.25,\"November, all of it\"\n" + REN + ",2,\n"));
-        assertThat(page.getByText("Lines: 2, together 3.25 RNS")).isVisible();
+        assertThat(page.locator(".total dd")).hasText("3.25 RNS");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "payout-en-light");
         button(page, "Review").click();
@@ -62,13 +64,14 @@ class PayoutPageTest extends PageTestBase {
         Locator lines = page.locator("ol[data-part=lines] li");
         assertThat(lines).hasCount(2);
         assertThat(lines.first()).containsText("Aiko");
+        assertThat(page.locator("[data-part=states]").first()).containsText("pending 2");
         WalletSteps.mineWhatWaits(chain);
         assertThat(page.locator("[data-part=states]").first()).containsText("final 2");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "payout-report-en-light");
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(2);
         link(page, "Payouts").click();
-        assertThat(page.locator(".payouts > li")).containsText("Lines: 2");
+        assertThat(page.locator(".payouts > li")).containsText("2 payments");
     }
 
     @Test
@@ -78,21 +81,47 @@ class PayoutPageTest extends PageTestBase {
         Page page = open("ja", ColorScheme.DARK, PHONE);
         look(page, "/wallets/" + wallet + "/payouts", "一括送金", null);
 
-        page.getByLabel("またはテキスト").fill("recipient,coins\n" + AIKO + ",１２\n" + REN + ",x\n");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("3 行目の「x」を金額として読めません");
-        page.getByLabel("またはテキスト").fill("recipient,coins,coins\n" + AIKO + ",1,100\n");
+        page.getByLabel("または表を貼り付け").fill("recipient,coins\n" + AIKO + ",１２\n" + REN + ",x\n");
+        assertThat(page.locator(".preview .wrong")).containsText("3 行目の「x」を金額として読めません");
+        page.getByLabel("または表を貼り付け").fill("recipient,coins,coins\n" + AIKO + ",1,100\n");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("同じ列名が 2 回");
-        page.getByLabel("またはテキスト").fill("recipient,coins\n" + AIKO + ",1\nrns1pwrong,2\n");
-        assertThat(page.getByText("2 行・合計 3 RNS")).isVisible();
+        page.getByLabel("または表を貼り付け").fill("recipient,coins\n" + AIKO + ",1\nrns1pwrong,2\nだれか,3\n");
         button(page, "内容を確認").click();
-        page.getByRole(AriaRole.DIALOG).getByText("すべて送る").last().click();
 
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("誤りのある行があるため");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("line 3:");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("2 行にエラー");
+        assertThat(page.locator(".preview .wrong")).containsText(new String[] {"アドレスが正しくありません", "この名前の連絡先"});
+        assertThat(page.locator(".total dd")).hasText("1 RNS");
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "payout-ja-phone");
         Assertions.assertThat(WalletSteps.payments(wallet)).isEmpty();
-        expectConsoleError("422 (Unprocessable");
+    }
+
+    @Test
+    void shouldPayNamesFromATableWithoutHeading() {
+        String wallet = WalletSteps.wallet("No heading");
+        WalletSteps.fund(wallet, chain);
+        WalletSteps.contact("Mori, Hana", address("66"), "");
+        WalletSteps.wallet("Twin");
+        WalletSteps.wallet("Twin");
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/wallets/" + wallet + "/payouts");
+        Locator table = page.getByLabel("Or paste a table");
+
+        table.fill("Twin\t1");
+        assertThat(page.locator(".preview .wrong")).containsText("Several addresses have this name");
+        table.fill("Mori, Hana\t1\nrecipient\tcoins\n" + REN + "\t2");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Line 1 is a payment above");
+        table.fill("Mori, Hana\t11");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("more than the account has");
+        table.fill("mori, hana\t1,5\tJuly\n" + REN + "\t2");
+        button(page, "Review").click();
+        button(page, "Pay all").click();
+
+        assertThat(heading(page)).containsText("Payouts");
+        Assertions.assertThat(WalletSteps.payments(wallet))
+                .extracting("recipient", "coins")
+                .containsExactlyInAnyOrder(Assertions.tuple(address("66"), "1.5"), Assertions.tuple(REN, "2"));
     }
 
     @Test
@@ -114,9 +143,9 @@ class PayoutPageTest extends PageTestBase {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/wallets/" + wallet + "/payouts");
 
-        page.getByLabel("Or its text")
+        page.getByLabel("Or paste a table")
                 .fill("Payroll\t\t\nRecipient\tCoins\tMemo\n" + AIKO + "\t1,5\tsays \"hi\", twice\n\t\t\n");
-        assertThat(page.getByText("Lines: 1, together 1.5 RNS")).isVisible();
+        assertThat(page.locator("[data-part=count]")).hasText("1 payment");
         button(page, "Review").click();
         page.getByRole(AriaRole.DIALOG).getByText("Pay all").last().click();
 
@@ -138,7 +167,7 @@ class PayoutPageTest extends PageTestBase {
         Chromium.requireAccessible(page);
         page.getByLabel("ファイルの文字コード").selectOption("shift_jis");
 
-        assertThat(page.locator("[data-part=lines] td").nth(2)).hasText("給与");
+        assertThat(page.locator("[data-part=lines] .memo")).hasText("給与");
     }
 
     @Test
@@ -147,11 +176,18 @@ class PayoutPageTest extends PageTestBase {
         String payer = WalletSteps.wallet("Visitor");
         WalletSteps.fund(payer, chain);
         WalletSteps.pay(payer, WalletSteps.address(wallet), "two tickets");
-        WalletSteps.awaitPending(chain);
-        chain.mine();
+
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/wallets/" + wallet);
         Locator rows = page.locator(".rows[data-part=history] li");
+        assertThat(rows).containsText("pending");
+        assertThat(rows).containsText("from Visitor");
+        assertThat(page.locator(".incoming")).hasText("+1.5 RNS on the way");
+        rows.locator("a.main").click();
+        assertThat(heading(page)).containsText("pending");
+        chain.mine();
+        assertThat(heading(page)).containsText("mined");
+        page.goBack();
         assertThat(rows).hasCount(1);
         assertThat(rows.first()).containsText("two tickets");
         assertThat(rows.first()).containsText("+1.50000000 RNS");
@@ -160,7 +196,7 @@ class PayoutPageTest extends PageTestBase {
         page.getByText("Sent", new Page.GetByTextOptions().setExact(true)).click();
         assertThat(page.getByText("No payments yet.")).isVisible();
         page.getByText("Received", new Page.GetByTextOptions().setExact(true)).click();
-        rows.first().locator("a").click();
+        rows.first().locator("a.main").click();
         assertThat(heading(page)).containsText("mined, 1 of 3");
         assertThat(page.locator(".facts")).containsText("two tickets");
         Chromium.requireAccessible(page);
@@ -168,10 +204,11 @@ class PayoutPageTest extends PageTestBase {
         chain.mine(2);
         assertThat(heading(page)).containsText("final");
         chain.reorganise(3);
-        assertThat(heading(page)).containsText("left the chain");
+        assertThat(heading(page)).containsText("undone");
         Chromium.requireAccessible(page);
-        chain.mine(3);
+        chain.mine(7);
         assertThat(heading(page)).containsText("final");
+        assertThat(page.locator(".facts > div:has-text('Confirmations') dd")).hasText("7");
         page.goBack();
         assertThat(rows.first()).containsText("final");
         Chromium.shoot(page, "wallet-received-en-light");

@@ -31,6 +31,8 @@ class SettingsPageTest extends PageTestBase {
         String policy = "/wallets/" + wallet + "/policy";
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/wallets/" + wallet + "/settings");
+        assertThat(page.locator("#policy-approval")).isDisabled();
+        assertThat(link(page, "Add an approver")).isVisible();
         page.locator("#policy-transfer").fill("2,5");
         page.locator("#policy-recipients").fill(RECIPIENT);
         button(page, "Save").last().click();

@@ -48,6 +48,8 @@ class TextsTest {
     static Stream<Arguments> bundles() {
         return Stream.of(
                 Arguments.of(Texts.class, "/messages/msg_ja.properties"),
+                Arguments.of(SetupTexts.class, "/messages/setup_ja.properties"),
+                Arguments.of(SendTexts.class, "/messages/snd_ja.properties"),
                 Arguments.of(PaymentTexts.class, "/messages/pay_ja.properties"),
                 Arguments.of(PayoutTexts.class, "/messages/bulk_ja.properties"),
                 Arguments.of(AdminTexts.class, "/messages/adm_ja.properties"));

@@ -43,12 +43,13 @@ class WalletPageTest extends PageTestBase {
                 .click();
         page.getByLabel("Name").fill("Tea house");
         Chromium.requireAccessible(page);
-        button(page, "Make the wallet").click();
+        button(page, "Create wallet").click();
         writeDownWords(page);
 
         assertThat(heading(page)).containsText("Tea house");
         String wallet = page.url().replaceAll(".*/", "");
         button(page, "Get 10 test coins").click();
+        WalletSteps.awaitIncoming(wallet);
         WalletSteps.mineWhatWaits(chain);
         assertThat(page.locator(".sum")).hasText("10.00000000 RNS");
 
@@ -66,7 +67,7 @@ class WalletPageTest extends PageTestBase {
         dialog.getByText("Send now").dblclick();
 
         Locator state = page.locator("h1 .chip");
-        assertThat(state).hasText("waits for a block");
+        assertThat(state).hasText("pending");
         WalletSteps.mineWhatWaits(chain);
         assertThat(state).hasText("final");
         assertThat(page.locator("[data-part=history] tr").first()).containsText("accepted");
@@ -80,8 +81,8 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator(".rows[data-part=history] li").last()).containsText("+10.00000000 RNS");
         assertThat(page.locator(".sum")).hasText("8.50000000 RNS");
         WalletSteps.pay(wallet, RECIPIENT, "hojicha, roasted today");
-        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("waits for a block");
-        page.locator("#said").click();
+        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("pending");
+        page.locator("#said").dispatchEvent("click");
         Chromium.shoot(page, "wallet-en-light");
     }
 
@@ -101,13 +102,13 @@ class WalletPageTest extends PageTestBase {
         page.getByLabel("Amount").fill("2");
         button(page, "Review").click();
         button(page, "Send now").click();
-        assertThat(page.getByText("A payment is left without an answer.")).isVisible();
+        assertThat(page.getByText("The result of a payment is unknown.")).isVisible();
         expectConsoleError("Failed to load resource");
 
         page.unroute(transfers);
         page.reload();
         assertThat(page.getByLabel("Recipient")).isHidden();
-        button(page, "Ask again").click();
+        button(page, "Retry").click();
 
         assertThat(heading(page)).containsText("Payment");
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(1);
@@ -133,10 +134,10 @@ class WalletPageTest extends PageTestBase {
         page.getByLabel("Amount").fill("2");
         button(page, "Review").click();
         button(page, "Send now").click();
-        assertThat(page.getByText("A payment is left without an answer.")).isVisible();
+        assertThat(page.getByText("The result of a payment is unknown.")).isVisible();
 
         page.unroute(transfers);
-        button(page, "Ask again").click();
+        button(page, "Retry").click();
 
         assertThat(heading(page)).containsText("Payment");
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(1);
@@ -171,7 +172,6 @@ class WalletPageTest extends PageTestBase {
         page.keyboard().press("Escape");
 
         Assertions.assertThat(WalletSteps.payments(wallet)).isEmpty();
-        expectConsoleError("400 (Bad Request)");
     }
 
     @Test
@@ -193,8 +193,10 @@ class WalletPageTest extends PageTestBase {
         look(page, "/wallets/" + wallet + "/receive", "受け取る", "receive-ja-phone");
         assertThat(page.getByAltText("アドレスの QR コード")).hasJSProperty("complete", true);
         look(page, "/wallets/" + wallet + "/settings", "設定", null);
-        look(page, "/approvals", "承認待ち", null);
+        look(page, "/approvals", "承認依頼", null);
         look(page, "/contacts", "アドレス帳", null);
+        look(page, "/keys", "API キー", null);
+        look(page, "/nowhere", "エラー", null);
         look(page, "/vault", "保管庫", null);
         look(page, "/wallets/" + wallet + "/send", "送る", "send-ja-phone");
         page.getByLabel("宛先").fill("rns1pwrong");
@@ -206,7 +208,6 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.getByRole(AriaRole.DIALOG).locator("code.whole")).hasText(RECIPIENT);
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "confirm-ja-phone");
-        expectConsoleError("400 (Bad Request)");
     }
 
     @Test
@@ -216,7 +217,7 @@ class WalletPageTest extends PageTestBase {
         assertThat(heading(page)).hasText("New wallet");
 
         page.keyboard().press("Tab");
-        assertThat(page.getByText("Skip to the content")).isFocused();
+        assertThat(page.getByText("Skip to content")).isFocused();
         page.keyboard().press("Enter");
         page.keyboard().press("Tab");
         page.keyboard().press("ArrowUp");
@@ -229,7 +230,7 @@ class WalletPageTest extends PageTestBase {
 
         assertThat(heading(page)).containsText("Watched");
         assertThat(heading(page)).isFocused();
-        assertThat(heading(page)).containsText("watch-only");
+        assertThat(heading(page)).containsText("Watch-only");
         assertThat(link(page, "Send")).isHidden();
     }
 
@@ -239,7 +240,7 @@ class WalletPageTest extends PageTestBase {
         page.route(Pattern.compile("/status$"), WalletPageTest::wantKey);
 
         page.navigate("/");
-        assertThat(heading(page)).hasText("Which key is yours?");
+        assertThat(heading(page)).hasText("Enter your API key");
         Chromium.requireAccessible(page);
         page.getByLabel("API key").fill("rnsk_wrong");
         button(page, "Open the wallet").click();
@@ -251,8 +252,8 @@ class WalletPageTest extends PageTestBase {
         Assertions.assertThat(page.url()).doesNotContain("rnsk");
         Assertions.assertThat(page.evaluate("[localStorage.length, document.cookie, sessionStorage.length].join()"))
                 .isEqualTo("0,,1");
-        button(page, "Forget it").click();
-        assertThat(heading(page)).hasText("Which key is yours?");
+        button(page, "Sign out").click();
+        assertThat(heading(page)).hasText("Enter your API key");
         Assertions.assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
         expectConsoleError("401 (Unauthorized)");
     }
@@ -273,13 +274,15 @@ class WalletPageTest extends PageTestBase {
         assertThat(card).containsText("1.50000000 RNS");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "approvals-en-light");
-        card.getByText("Approve", new Locator.GetByTextOptions().setExact(true)).click();
-        page.getByRole(AriaRole.DIALOG)
-                .getByText("Approve", new Locator.GetByTextOptions().setExact(true))
-                .click();
+        assertThat(card).containsText("You cannot approve your own request");
+        assertThat(card.locator("[data-part=approve]")).isHidden();
+        assertThat(card.getByText("Add an approver")).hasAttribute("href", "#/keys");
 
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Whoever asked for a transfer does not approve it");
-        expectConsoleError("403 (Forbidden)");
+        card.getByText("Withdraw").click();
+        page.getByRole(AriaRole.DIALOG).getByText("Withdraw").last().click();
+
+        assertThat(card).isHidden();
+        Assertions.assertThat(WalletSteps.payments(wallet)).isEmpty();
     }
 
     @Test
@@ -294,7 +297,7 @@ class WalletPageTest extends PageTestBase {
         assertThat(card).containsText("may have paid it since");
         card.getByText("Approve", new Locator.GetByTextOptions().setExact(true)).click();
         Locator dialog = page.getByRole(AriaRole.DIALOG);
-        assertThat(dialog).containsText("has not paid it: I have looked");
+        assertThat(dialog).containsText("I have checked that the original wallet has not paid it");
         Chromium.requireAccessible(page);
         dialog.getByText("Approve", new Locator.GetByTextOptions().setExact(true))
                 .click();
@@ -333,11 +336,11 @@ class WalletPageTest extends PageTestBase {
         page.getByLabel("New fee in coins").fill("0.001");
         page.getByRole(AriaRole.DIALOG).getByText("Raise the fee").last().click();
         assertThat(page.locator(".facts")).containsText("0.001 RNS");
-        button(page, "Cancel it").click();
-        page.getByRole(AriaRole.DIALOG).getByText("Cancel it").click();
+        button(page, "Cancel payment").click();
+        page.getByRole(AriaRole.DIALOG).getByText("Cancel payment").click();
 
         assertThat(page.locator("h1 .chip")).hasText("being cancelled");
-        assertThat(button(page, "Cancel it")).isHidden();
+        assertThat(button(page, "Cancel payment")).isHidden();
     }
 
     @Test
@@ -354,7 +357,7 @@ class WalletPageTest extends PageTestBase {
                 .click();
 
         assertThat(page.locator("h1 .chip")).hasText("unlocked");
-        assertThat(page.getByText("It locks by itself")).isVisible();
+        assertThat(page.getByText("It locks automatically")).isVisible();
         WalletSteps.unlockVault();
     }
 

@@ -1,0 +1,24 @@
+// Test coins of the development network.
+import { explain, freshName, post } from "./api.js";
+import { announce, once, say } from "./dom.js";
+
+const COINS = "10";
+
+/** Makes a button request test coins for the wallet that `choose` returns, and open that wallet. */
+export function offerFaucet(button, error, choose) {
+  let name = freshName();
+  button.addEventListener("click", () =>
+    once(button, async () => {
+      error.replaceChildren();
+      try {
+        const wallet = await choose();
+        await post("/faucet", { address: wallet.address, coins: COINS }, { "Idempotency-Key": name });
+        name = freshName();
+        announce(say("faucetComing"));
+        location.hash = `#/wallets/${encodeURIComponent(wallet.id)}`;
+      } catch (failure) {
+        explain(error, failure);
+      }
+    }),
+  );
+}

@@ -1,0 +1,63 @@
+package dev.rensa.wallet.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.fixture.Chromium;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.net.URI;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+
+/** The first steps of a new user: test coins, the cost of a payment, and its link to the explorer. */
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class SendPageTest extends PageTestBase {
+
+    @Test
+    void shouldGetTestCoinsAndSendAllOfThemToAnOwnWallet() {
+        String savings = WalletSteps.address(WalletSteps.wallet("Rainy day"));
+        Page page = open("en", ColorScheme.LIGHT, PHONE);
+        page.navigate("/");
+
+        button(page, "Get 10 test coins").click();
+        assertThat(page.locator("[data-part=history] li")).containsText("from Faucet");
+        String wallet = page.url().replaceAll(".*/", "");
+        chain.mine(4);
+        assertThat(page.locator(".sum")).hasText("10.00000000 RNS");
+
+        link(page, "Send").click();
+        page.getByLabel("Recipient").fill("rainy");
+        button(page, "Rainy day").click();
+        button(page, "Send all").click();
+        assertThat(page.getByLabel("Amount")).hasValue("10");
+        assertThat(page.locator(".cost")).containsText("about 25 seconds");
+        page.getByLabel("Fast").check();
+        page.getByLabel("Memo").fill("貯金");
+        button(page, "Review").click();
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+        assertThat(dialog).containsText("about 5 seconds");
+        assertThat(dialog.locator(".total dd")).hasText("10 RNS");
+        button(page, "Send now").click();
+
+        assertThat(page.locator("h1 .chip")).hasText("pending");
+        Chromium.requireAccessible(page);
+        // The fake node asks 2 mon per byte for the next block, and the memo has 6 bytes.
+        int fee = 2 * (Transaction.MIN_BYTES + 6);
+        Assertions.assertThat(WalletSteps.payments(wallet))
+                .extracting("recipient", "amount", "fee")
+                .containsExactly(Assertions.tuple(savings, 1_000_000_000 - fee, fee));
+        URI explorer = URI.create(link(page, "View in explorer").getAttribute("href"));
+        Assertions.assertThat(explorer.getPath()).matches("/explorer/tx/[0-9a-f]{64}");
+        Assertions.assertThat(explorer.getFragment())
+                .isEqualTo("names={\"%s\":\"Test wallet\",\"%s\":\"Rainy day\"}", WalletSteps.address(wallet), savings);
+        chain.mine(4);
+    }
+}
