@@ -37,7 +37,7 @@ public class AccountResource implements AccountApi {
                     "this node is still importing the accounts of a snapshot (see /status): use another node");
         }
         ChainView.AccountAtHead atHead = chain.accountAtHead(key);
-        // What waits may lag a block behind the account for an instant; a nonce that it has used stays used.
+        // The mempool may briefly lag one block behind the account, so never report a nonce that is already used.
         Optional<SenderView> waiting = mempool.sender(key);
         long balance = atHead.account().balance().mon();
         long nextNonce = atHead.account().nextNonce();

@@ -23,26 +23,26 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class AnswerBudget {
 
-    /** Each takes some 30 MiB while it is made: a quarter of the usual heap, which is 512 MiB. */
+    /** Each response needs about 30 MiB while it is built. Together they use a quarter of the usual 512 MiB heap. */
     private static final int AT_ONCE = 4;
 
     /** More than all services of a cluster ask at once. */
     private static final int WAITING = 64;
 
-    /** How long a question waits: clients give up soon after. */
+    /** How long a request waits: clients give up soon after. */
     private static final long WAIT_MILLIS = 5_000;
 
-    /** How often it is looked at what a reader has taken. */
+    /** How often a client's reading progress is checked. */
     private static final long LOOK_MILLIS = 100;
 
-    /** What is left to be taken once an answer counts no longer. */
+    /** A response no longer counts once this many bytes or fewer are unread. */
     private static final long LOW_BYTES = 64 << 10;
 
     private static final String RETRY_SECONDS = "1";
 
     private static final Pattern DEAR = Pattern.compile("/chain(/raw)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
 
-    /** Before anybody works for the answer. */
+    /** Runs before any work on the response. */
     private static final int BEFORE_ALL_OTHERS = -9_998;
 
     private final LargeResponseLimit answers = new LargeResponseLimit(AT_ONCE, WAITING);
@@ -73,7 +73,7 @@ class AnswerBudget {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** One question until its answer is taken. Belongs to its connection's event loop. */
+    /** One request until its response is read. Belongs to its connection's event loop. */
     private final class Turn {
         private final RoutingContext routing;
         private final Context loop;
@@ -101,7 +101,7 @@ class AnswerBudget {
             }
         }
 
-        /** Also comes a second time, where it was granted while it was asked for. */
+        /** May be called twice if the ticket is granted while it is being requested. */
         void begin() {
             LargeResponseLimit.Ticket mine = ticket;
             if (begun || mine == null) {
@@ -116,7 +116,7 @@ class AnswerBudget {
             }
         }
 
-        /** The answer is written, or its reader is gone. */
+        /** Called when the response is written or the client has disconnected. */
         private void end(LargeResponseLimit.Ticket mine) {
             ended = true;
             routing.vertx().cancelTimer(waitTimer);
@@ -131,7 +131,7 @@ class AnswerBudget {
         }
     }
 
-    /** Who takes an answer that is written. Belongs to its connection's event loop. */
+    /** The client that reads a written response. Belongs to its connection's event loop. */
     private final class Reader {
         private final ConnectionBase connection;
         private final LargeResponseLimit.Ticket ticket;
@@ -167,7 +167,7 @@ class AnswerBudget {
             return left == null ? 0 : left.totalPendingWriteBytes();
         }
 
-        /** Closes the connection over what is left: to close it in order comes behind all of that. */
+        /** Closes the connection and discards unsent data. An orderly close would wait for that data. */
         private void abandon() {
             ChannelHandlerContext first = connection.channel().pipeline().firstContext();
             if (first != null) {

@@ -67,7 +67,7 @@ public final class ApiDescription implements OASFilter {
             Map.entry("DELETE /lab/links", "Heal all links (administrative)"),
             Map.entry("DELETE /lab/links/{nodeKey}", "Heal the link to one node (administrative)"));
 
-    /** Calls that do without a body, although they read one. */
+    /** Calls whose request body is optional. */
     private static final Set<String> BODY_OPTIONAL = Set.of("POST /mine", "POST /transactions/batch");
 
     @Override

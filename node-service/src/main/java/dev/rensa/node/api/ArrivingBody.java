@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** Tracks the memory use and the speed of a request body that is being received. Thread-safe. */
 final class ArrivingBody {
 
-    /** Where it lies in the context of its request. */
+    /** The key in the request's context. */
     static final String KEY = ArrivingBody.class.getName();
 
-    /** Time that every body has beside, so that none comes for ever. */
+    /** The base time allowance of every body. It ensures that no upload lasts for ever. */
     static final long PATIENCE_MILLIS = 60_000;
 
     private final BodyMemory memory;
@@ -21,13 +21,13 @@ final class ArrivingBody {
     private long heldBytes;
     private boolean gone;
 
-    /** None before somebody reads it: it waits for a thread then, and that is not its sender's fault. */
+    /** Null until reading starts. Waiting for a thread is not the client's fault. */
     private @Nullable MinimumPace pace;
 
     /**
      * Holds nothing yet.
      *
-     * @param address whose it is; null for this machine itself
+     * @param address the client's address; null for this machine itself
      * @param clock in milliseconds
      */
     ArrivingBody(BodyMemory memory, @Nullable String address, LongSupplier clock) {
@@ -37,12 +37,12 @@ final class ArrivingBody {
         this.begunMillis = clock.getAsLong();
     }
 
-    /** Somebody reads it from now on. */
+    /** Called when reading starts. */
     synchronized void readingBegins() {
         pace = BodyMemory.pace(clock.getAsLong());
     }
 
-    /** Some bytes were read: whether there is room for them. */
+    /** Reserves memory for bytes that were read. Returns false if none is left. */
     synchronized boolean arrived(long bytes) {
         if (gone || !memory.take(address, bytes, clock.getAsLong())) {
             return false;
@@ -51,7 +51,7 @@ final class ArrivingBody {
         return true;
     }
 
-    /** To be asked again and again until it is here: whether its sender is to be left. */
+    /** Whether the client is too slow and should be disconnected. Call it periodically until the body is complete. */
     synchronized boolean isTooSlow() {
         long now = clock.getAsLong();
         if (now - begunMillis > PATIENCE_MILLIS + heldBytes * 1_000 / BodyMemory.MIN_BYTES_PER_SECOND) {
@@ -60,7 +60,7 @@ final class ArrivingBody {
         return pace != null && pace.isTooSlow(now, memory.isCrowded(now), heldBytes);
     }
 
-    /** It is answered, or its sender is gone: it holds nothing any more. */
+    /** Releases the memory after the response or a disconnect. */
     synchronized void ended() {
         gone = true;
         memory.giveBack(address, heldBytes);

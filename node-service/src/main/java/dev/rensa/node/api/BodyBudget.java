@@ -20,18 +20,21 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class BodyBudget {
 
-    /** In largest bodies: decoded, a batch takes some four times its bytes, so these take a quarter of 512 MiB. */
+    /**
+     * The budget, in bodies of maximum size. A decoded batch needs about four times its size, so the budget is a
+     * quarter of 512 MiB.
+     */
     private static final int LARGEST_BODIES = 2;
 
-    /** How often bodies that are on their way are looked at. */
+    /** How often arriving bodies are checked. */
     private static final long LOOK_MILLIS = 500;
 
-    /** How long the bytes of a client who hangs up before the answer are still counted: its batch may be at work. */
+    /** How long a body still counts after its client disconnected early. The batch may still be in progress. */
     private static final long LEFT_MILLIS = 5_000;
 
     static final String RETRY_SECONDS = "1";
 
-    /** Behind the check of the length alone ({@link RouteProblems}), before anybody reads. */
+    /** Runs after the length check ({@link RouteProblems}) and before the body is read. */
     private static final int BEFORE_ALL_OTHERS = -9_999;
 
     private final BodyLimits limits;
@@ -69,7 +72,7 @@ class BodyBudget {
         }
     }
 
-    /** What is said to a body for which there is no room. */
+    /** The error for a body that does not fit into the budget. */
     static Rejection noRoom() {
         return new Rejection(
                 RejectionReason.NOT_READY,
@@ -77,7 +80,7 @@ class BodyBudget {
                         + ", at most half of it per address); try again in a second");
     }
 
-    /** Whose a body is; null for this machine, which is everybody on it. */
+    /** The client's address; null for loopback, which all local clients share. */
     private static @Nullable String address(RoutingContext context) {
         RequestOrigin origin = RequestOrigin.of(context.request());
         return origin.address().isEmpty() || origin.isOnLoopback() ? null : origin.address();
@@ -87,7 +90,7 @@ class BodyBudget {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** What a body takes at most: one that comes in chunks may have as many as its path allows. */
+    /** The maximum size of a body. For a chunked body, this is the limit of its path. */
     private long bytes(RoutingContext context) {
         return context.request().headers().contains(HttpHeaders.TRANSFER_ENCODING)
                 ? limits.of(context.request().path()).bytes()

@@ -43,7 +43,7 @@ public class BodyLimit implements ReaderInterceptor {
         return context.proceed();
     }
 
-    /** Ends with a problem once more was read than may be. */
+    /** Fails with a problem when the limit is exceeded. */
     private final class Counted extends FilterInputStream {
 
         private final BodyLimits.@Nullable Limit limit;
@@ -83,7 +83,7 @@ public class BodyLimit implements ReaderInterceptor {
             }
         }
 
-        /** Nobody should have to send what nobody reads. */
+        /** The client should not have to send the rest of a rejected body. */
         private ProblemException refused(Rejection why) {
             routing.addEndHandler(ended -> routing.request().connection().close());
             return new ProblemException(why.reason(), why.detail());

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyMemory {
 
-    /** What has to move of a body or an answer while others wait for its memory. */
+    /** The minimum speed of a body or response while other clients wait for its memory. */
     static final long MIN_BYTES_PER_SECOND = 256 * 1024;
 
     private static final long GRACE_MILLIS = 2_000;
 
-    /** How long a refusal counts as somebody who waits: he is told to come again after a second. */
+    /** How long a rejected client counts as waiting. It is asked to retry after a second. */
     private static final long CROWDED_MILLIS = 2_000;
 
     private final long capacity;
@@ -29,7 +29,7 @@ final class BodyMemory {
         this.capacity = capacity;
     }
 
-    /** Judges whether something that holds this memory moves fast enough. */
+    /** Checks whether a transfer that holds this memory is fast enough. */
     static MinimumPace pace(long nowMillis) {
         return new MinimumPace(MIN_BYTES_PER_SECOND, GRACE_MILLIS, nowMillis);
     }
@@ -39,9 +39,9 @@ final class BodyMemory {
     }
 
     /**
-     * Whether there is room; if not, that is remembered.
+     * Whether enough memory is free. A refusal is recorded.
      *
-     * @param address null for this machine itself, which is everybody on it
+     * @param address null for loopback, which all local clients share
      */
     synchronized boolean hasRoom(@Nullable String address, long bytes, long nowMillis) {
         boolean room = used + bytes <= capacity
@@ -73,7 +73,7 @@ final class BodyMemory {
         }
     }
 
-    /** Whether somebody was refused a moment ago. */
+    /** Whether a request was refused recently. */
     synchronized boolean isCrowded(long nowMillis) {
         return refused && nowMillis - refusedMillis < CROWDED_MILLIS;
     }

@@ -43,13 +43,13 @@ class BrowserGuard {
                 .orElse(null);
     }
 
-    /** Judges what only reads: why it is refused, if it is. Browsers always name a host. */
+    /** Checks a read-only request and returns the reason if it is rejected. Browsers always send a host. */
     Optional<String> judgeReading(RequestOrigin origin) {
         String name = origin.hostName();
         return name.isEmpty() || isAddress(name) ? Optional.empty() : judgeName(origin);
     }
 
-    /** Judges where a request comes from that changes something. */
+    /** Checks the origin of a modifying request. */
     Optional<String> judge(RequestOrigin origin) {
         if (origin.lostPortAtProxy()) {
             return Optional.of("the proxy in front of this node dropped the port from the Host header, so the page "
@@ -71,7 +71,7 @@ class BrowserGuard {
         return Optional.empty();
     }
 
-    /** Whether a host is an address, in brackets if it is one of IPv6, and no name. */
+    /** Whether a host is an IP address (IPv6 in brackets) and not a name. */
     private static boolean isAddress(String host) {
         try {
             InetAddress.ofLiteral(

@@ -30,12 +30,12 @@ public class ChainResource implements ChainApi {
 
     static final int MAX_PAGE_HEADERS = 2_000;
 
-    /** A page ends once it holds this many, so that an answer stays within some megabytes. */
+    /** A page ends once it holds this many, so that an answer stays within a few megabytes. */
     private static final int MAX_PAGE_TRANSACTIONS = 5_000;
 
     static final int MAX_RAW_BLOCKS = 1_000;
 
-    /** A packed page ends before the block with which it would hold more, unless it is the first: as much as the largest usual block. */
+    /** The size limit of a packed page, equal to the usual maximum block size. Only the first block may exceed it. */
     private static final int MAX_RAW_BYTES = 4 << 20;
 
     private static final Pattern HEIGHT = Pattern.compile("[0-9]{1,18}");
@@ -86,7 +86,7 @@ public class ChainResource implements ChainApi {
         return new ChainPage(head.height(), head.hash().toHex(), from, ascending);
     }
 
-    /** Height of the lowest block that pages show: right behind joining there may be none. */
+    /** Height of the lowest block that pages show. Right after a snapshot join there may be none. */
     private long lowestBody() {
         return chain.baseHeight() == 0 ? 0 : chain.baseHeight() + 1;
     }
@@ -101,7 +101,7 @@ public class ChainResource implements ChainApi {
         List<HeaderView> headers = new ArrayList<>();
         for (long height = first; height <= head.height() && headers.size() < limit; height++) {
             HeaderView header = views.header(entry(canonicalHash(height)));
-            // A reorganisation meanwhile must not tear the page: each header is the parent of the next.
+            // Keep the page consistent during a reorganisation: each header is the parent of the next.
             if (!headers.isEmpty() && !header.parent().equals(headers.getLast().hash())) {
                 break;
             }
@@ -121,7 +121,7 @@ public class ChainResource implements ChainApi {
         for (int blocks = 0; blocks < limit && next.isPresent(); blocks++) {
             BlockHash hash = next.get();
             BlockHeader header = entry(hash).header();
-            // A reorganisation meanwhile must not tear the page: each block is the parent of the next.
+            // Keep the page consistent during a reorganisation: each block is the parent of the next.
             if (blocks > 0 && !header.parent().equals(last)) {
                 break;
             }

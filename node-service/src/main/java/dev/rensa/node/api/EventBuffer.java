@@ -15,14 +15,14 @@ final class EventBuffer {
     /**
      * An event as it goes over the wire.
      *
-     * @param type none for what all must hear
+     * @param type absent for events that every client gets
      */
     record Entry(long number, @Nullable EventType type, String name, String json) {}
 
     private final @Nullable Entry[] ring;
     private final long maxCharacters;
 
-    /** For each type that is kept, the number from which on nothing of it is missing. */
+    /** For each buffered type, the number since which no event is missing. */
     private final Map<EventType, Long> keptSince = new EnumMap<>(EventType.class);
 
     private long characters;
@@ -41,7 +41,7 @@ final class EventBuffer {
         return next;
     }
 
-    /** The lowest number that is still here; {@link #next} when none is. */
+    /** The lowest buffered number, or {@link #next} if the buffer is empty. */
     long first() {
         return first;
     }
@@ -61,7 +61,7 @@ final class EventBuffer {
         return Set.copyOf(keptSince.keySet());
     }
 
-    /** Whether all events of these types from a number on are here. */
+    /** Whether all events of these types from a number on are buffered. */
     boolean reachesBackTo(long number, Set<EventType> types) {
         return number >= first
                 && number <= next
@@ -69,9 +69,9 @@ final class EventBuffer {
     }
 
     /**
-     * Adds an event in place of the oldest ones, if there is no room.
+     * Adds an event and drops the oldest ones if necessary.
      *
-     * @return whether half of the buffer is new since this was last answered so
+     * @return whether half of the buffer is new since this method last returned true
      */
     boolean add(@Nullable EventType type, String name, String json) {
         if (next - first == ring.length) {

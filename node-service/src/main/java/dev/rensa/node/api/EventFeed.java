@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class EventFeed implements Flow.Subscription {
 
     /**
-     * What goes to a client.
+     * A message to a client.
      *
-     * @param name none for a comment that keeps the connection alive and tells the id
+     * @param name none for a comment that keeps the connection alive and carries the id
      * @param last whether the stream ends with it
      */
     record Sent(String id, @Nullable String name, String text, boolean last) {}
@@ -24,11 +24,11 @@ final class EventFeed implements Flow.Subscription {
     /** Only touched under the stream's lock: the number of the event that comes next. */
     long next;
 
-    /** Only touched under the stream's lock: what to say before anything else. */
+    /** Only touched under the stream's lock: the gap to report first. */
     @Nullable
     String gap;
 
-    /** Only touched under the stream's lock: whether to tell the id at the next occasion. */
+    /** Only touched under the stream's lock: whether to send the current id next. */
     boolean greet = true;
 
     final Set<EventType> types;
@@ -71,7 +71,7 @@ final class EventFeed implements Flow.Subscription {
         }
     }
 
-    /** Hands over what there is, as far as the client asks for it. */
+    /** Delivers available events, up to the client's demand. */
     void pump() {
         if (pumping.getAndIncrement() != 0) {
             return;
@@ -97,7 +97,7 @@ final class EventFeed implements Flow.Subscription {
         return ended;
     }
 
-    /** Whether the client has taken all that it was given and wants more. */
+    /** Whether the client has read everything and wants more. */
     boolean wantsMore() {
         return demand.get() > 0;
     }
@@ -111,7 +111,7 @@ final class EventFeed implements Flow.Subscription {
         servedMillis = nowMillis;
     }
 
-    /** Ends the stream; what the client has not taken it gets no more. */
+    /** Ends the stream and drops unread events. */
     void end() {
         if (!ended) {
             cancel();
@@ -119,7 +119,7 @@ final class EventFeed implements Flow.Subscription {
         }
     }
 
-    /** Cuts the connection to a client that takes nothing. */
+    /** Cuts the connection to a client that reads nothing. */
     void cut() {
         cancel();
         disconnect.run();

@@ -11,10 +11,10 @@ final class EventIds {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");
 
     /**
-     * Where an id points.
+     * A parsed event id.
      *
-     * @param number the event's; 0 unless it is of this start
-     * @param reason why no stream can go on from there; empty when it is of this start
+     * @param number the event's number; 0 unless the id is from the current run
+     * @param reason why a stream cannot resume there; empty if the id is from the current run
      */
     record Position(long number, String reason) {
 

@@ -39,15 +39,15 @@ public class EventStream {
     /** Publications that may wait for the thread that writes them. */
     private static final int MAX_WAITING = 65_536;
 
-    /** Publications that are written before clients are looked at again. */
+    /** Publications that are written before clients are checked again. */
     private static final int MAX_TOGETHER = 1_000;
 
-    /** How often idle clients and types that nobody wants any more are looked at. */
+    /** How often idle clients and unsubscribed types are checked. */
     private static final long TICK_MILLIS = 500;
 
     private static final Logger LOG = Logger.getLogger(EventStream.class);
 
-    /** Events of one type that are made once somebody is there to write them. */
+    /** Events of one type, created lazily by the thread that writes them. */
     private record Publication(EventType type, Supplier<? extends List<? extends NodeEvent>> events) {}
 
     private final ObjectMapper json;
@@ -63,7 +63,7 @@ public class EventStream {
     /** Touched by {@link #writer} alone. */
     private long tickedMillis;
 
-    /** The lock of all that follows. */
+    /** Guards the following fields. */
     private final Object lock = new Object();
 
     private final EventBuffer buffer;
@@ -83,47 +83,47 @@ public class EventStream {
         writer.start();
     }
 
-    /** Where {@code gap} events learn where the chain stands. */
+    /** Sets the source of the chain head for {@code gap} events. */
     public void watch(Supplier<ChainHead> newHead) {
         head = newHead;
     }
 
-    /** Whether anybody listens to events of a type, or may come back to. From any thread. */
+    /** Whether an event type has a subscriber, or a recent one that may reconnect. From any thread. */
     public boolean wants(EventType type) {
         return wanted.contains(type);
     }
 
     /**
-     * Tells an event. From any thread; never waits.
+     * Publishes an event. From any thread; never waits.
      *
-     * @param event called later on another thread, and not at all if nobody wants it
+     * @param event called later on another thread, and not at all if it has no subscriber
      */
     public void publish(EventType type, Supplier<NodeEvent> event) {
         publishAll(type, () -> List.of(event.get()));
     }
 
-    /** Tells events that belong together, such as those of one block. */
+    /** Publishes events that belong together, such as those of one block. */
     public void publishAll(EventType type, Supplier<? extends List<? extends NodeEvent>> events) {
         if (wants(type) && !waiting.offer(new Publication(type, events))) {
             overloaded.set(true);
         }
     }
 
-    /** How many listen. */
+    /** The number of connected clients. */
     public int clientCount() {
         return feeds.size();
     }
 
-    /** How many clients were cut off since the start, since they took nothing or lagged too far behind. */
+    /** How many clients were cut off since the start, because they read nothing or lagged too far behind. */
     public long clientsDropped() {
         return cut.get();
     }
 
     /**
-     * Opens a stream: everything behind an event, or everything from now on.
+     * Opens a stream that starts after a given event, or now.
      *
      * @param lastId the id of the last event that the client saw
-     * @param disconnect cuts the connection to a client that takes nothing
+     * @param disconnect cuts the connection to a client that reads nothing
      */
     Flow.Publisher<Sent> listen(Set<EventType> types, Optional<String> lastId, Runnable disconnect) {
         if (feeds.size() >= limits.maxClients()) {
@@ -161,7 +161,7 @@ public class EventStream {
         }
     }
 
-    /** What a client gets next; none if it has all there is. */
+    /** The next message for a client; none if it is up to date. */
     private @Nullable Sent next(EventFeed feed) {
         synchronized (lock) {
             if (feed.gap != null) {
@@ -204,7 +204,7 @@ public class EventStream {
                 now == null ? null : now.hash().toHex()));
     }
 
-    /** Some client left: from now on its types may be ones that nobody wants. */
+    /** Called when a client disconnects. Its event types may now have no subscriber. */
     private void left() {
         synchronized (lock) {
             List<EventFeed> gone = feeds.stream().filter(EventFeed::hasEnded).toList();
@@ -253,7 +253,7 @@ public class EventStream {
             muchWaits = buffer.add(type, name, text);
         }
         if (muchWaits) {
-            // A burst must not push out what a quick client would have taken.
+            // A burst must not displace events before a fast client can read them.
             feeds.forEach(EventFeed::pump);
         }
     }

@@ -38,7 +38,7 @@ class Explanations {
 
     ExplanationView explain(String text) {
         TransactionId id = RequestChecks.transactionId(text);
-        // The chain is asked twice: what is mined or abandoned meanwhile is found all the same.
+        // The chain is asked twice: what is mined or abandoned meanwhile is found anyway.
         return mined(id)
                 .or(() -> mempool.findPooled(id).map(this::waiting))
                 .or(() -> mined(id))
@@ -117,7 +117,7 @@ class Explanations {
                 .gone(null);
     }
 
-    /** What all explanations have. */
+    /** The fields that all explanations share. */
     private final class Draft {
 
         private final TransactionId id;

@@ -24,7 +24,7 @@ final class HttpProblems {
         return Response.status(problem.status()).entity(problem).type(Problem.MEDIA_TYPE);
     }
 
-    /** The answer to a request that HTTP itself refuses, with the headers that tell what would be right. */
+    /** The answer to a request that HTTP itself refuses, with the headers that list the supported values. */
     static Response response(int status, String method, String path) {
         String allowed = Routes.allowed(path);
         String accepted = Routes.accepted(method, path);

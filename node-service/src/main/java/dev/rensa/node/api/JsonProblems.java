@@ -77,7 +77,7 @@ final class JsonProblems {
         return new Rejection(RejectionReason.MALFORMED_REQUEST, detail);
     }
 
-    /** A name that a client sent, as an answer may repeat it. */
+    /** Makes a name from a client safe to repeat in a response. */
     static String printable(String name) {
         String shortened = name.length() > 40 ? name.substring(0, 40) + "…" : name;
         return shortened.replaceAll("[^\\p{Graph}…]", "?");

@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
 /** Controls the node's lab from any thread. Commands throw a {@link ProblemException} if the lab is disabled. */
 public interface LabControl {
 
-    /** Whether there is one. */
+    /** Whether the lab is enabled. */
     boolean enabled();
 
-    /** What stands. */
+    /** The active faults. */
     Map<NodeKey, StandingFault> faults();
 
     /**
@@ -31,9 +31,9 @@ public interface LabControl {
 
     CompletionStage<Void> healAll();
 
-    /** How this node's validator behaves; empty without a lab, and if the node is no validator. */
+    /** How this node's validator behaves; empty without a lab, and if the node is not a validator. */
     Optional<ValidatorBehaviour> behaviour();
 
-    /** Lets this node's validator lie, or ends that. */
+    /** Sets the behaviour of this node's validator. */
     CompletionStage<Void> behave(ValidatorBehaviour behaviour);
 }

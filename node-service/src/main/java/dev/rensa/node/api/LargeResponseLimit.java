@@ -12,7 +12,7 @@ final class LargeResponseLimit {
     private final Deque<Ticket> waiting = new ArrayDeque<>();
     private int granted;
 
-    /** The right to one answer. */
+    /** A permit for one response. */
     final class Ticket {
         private final Runnable whenGranted;
         private boolean isGranted;
@@ -28,7 +28,7 @@ final class LargeResponseLimit {
             }
         }
 
-        /** Waits no longer; false if it was granted before. */
+        /** Stops waiting. Returns false if the ticket was already granted. */
         boolean giveUp() {
             synchronized (LargeResponseLimit.this) {
                 waiting.remove(this);
@@ -36,7 +36,7 @@ final class LargeResponseLimit {
             }
         }
 
-        /** The answer is made and gone. Harmless when said before. */
+        /** Releases the ticket after the response is sent. Idempotent. */
         void release() {
             Optional<Ticket> next;
             synchronized (LargeResponseLimit.this) {
@@ -52,10 +52,10 @@ final class LargeResponseLimit {
     }
 
     /**
-     * Nobody is here yet.
+     * Creates the limit.
      *
-     * @param mostAtOnce answers that are made or on their way
-     * @param mostWaiting questions that wait beside
+     * @param mostAtOnce responses that may be built or sent concurrently
+     * @param mostWaiting additional requests that may wait
      */
     LargeResponseLimit(int mostAtOnce, int mostWaiting) {
         this.mostAtOnce = mostAtOnce;

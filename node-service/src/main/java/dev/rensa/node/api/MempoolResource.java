@@ -28,7 +28,7 @@ public class MempoolResource implements MempoolApi {
 
     static final int MAX_PAGE_TRANSACTIONS = 1_000;
 
-    /** Estimates walk over the mempool, so they are made anew no more often than this. */
+    /** Estimates walk over the mempool, so they are made again no more often than this. */
     private static final long MAX_ESTIMATE_AGE_MILLIS = 1_000;
 
     /** As written by {@link #text}. */
@@ -36,7 +36,7 @@ public class MempoolResource implements MempoolApi {
 
     private static final List<String> URGENCIES = List.of("next", "soon", "relaxed");
 
-    /** Estimates of a moment. */
+    /** Fee estimates and their time. */
     private record Estimated(long timeMillis, FeesView fees) {}
 
     private final ChainView chain;
@@ -154,7 +154,7 @@ public class MempoolResource implements MempoolApi {
                                 ? OptionalLong.empty()
                                 : OptionalLong.of(Long.parseLong(matcher.group(2))));
             } catch (NumberFormatException e) {
-                // Answered below, like all that no page ever named.
+                // Rejected below, like any other invalid cursor.
             }
         }
         throw RequestChecks.malformed("`after` must be the unchanged `next` value of the previous page");

@@ -14,32 +14,32 @@ public interface Miner {
     Status status();
 
     /**
-     * Lets it search on its own.
+     * Starts automatic mining.
      *
      * @throws ProblemException if its mode is manual
      */
     void start();
 
-    /** Stops the search until it is told to go on; harmless when it does not run. */
+    /** Stops mining until it is started again. Does nothing if it is not running. */
     void stop();
 
-    /** Stops the search for a time if it runs, or rests for a time already; otherwise it stays as it is. */
+    /** Pauses the miner for a time if it is running or already in a timed pause. Otherwise does nothing. */
     void rest(Duration time);
 
     /**
      * Mines blocks at once, without regard to mode and cap, one request after another.
      *
-     * @param account who receives subsidy and fees; the configured one when empty
+     * @param account receives subsidy and fees; the configured one when empty
      * @param count 1 to {@link #MAX_BLOCKS}
      * @return the blocks, all of them connected; fails with a {@link ProblemException}
      */
     CompletionStage<List<Block>> mine(Optional<PublicKey> account, int count);
 
-    /** Most blocks of one request. */
+    /** Maximum number of blocks of one request. */
     int MAX_BLOCKS = 1_000;
 
     /**
-     * What the miner does.
+     * The state of the miner.
      *
      * @param hashesPerSecond over the last seconds
      * @param blocksFound since the start

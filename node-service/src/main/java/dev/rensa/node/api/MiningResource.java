@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts and stops the miner, and mines blocks on request. */
 public class MiningResource implements MiningApi {
 
-    /** Longest rest that ends by itself: a day, as for the lab's faults. */
+    /** The longest timed pause: a day, as for the lab's faults. */
     static final long MAX_REST_SECONDS = 86_400;
 
     private final Miner miner;

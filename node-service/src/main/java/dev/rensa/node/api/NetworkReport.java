@@ -12,16 +12,16 @@ public interface NetworkReport {
 
     SyncProgress progress();
 
-    /** What is known of this node's clock. */
+    /** The state of this node's clock. */
     ClockReport clock();
 
-    /** How far joining from a snapshot has come. */
+    /** The progress of the snapshot join. */
     SnapshotProgress snapshot();
 
     /** The limit on connections. */
     int maxPeers();
 
-    /** How many are connected. */
+    /** The number of connected peers. */
     int connected();
 
     List<PeerView> peers();

@@ -15,7 +15,7 @@ final class ParameterDescriptions {
     /** 64 hexadecimal digits, as requests may write them. */
     static final String HASH = "^[0-9a-fA-F]{64}$";
 
-    /** An address of any network; the checksum is beyond a pattern. */
+    /** An address of any network; a pattern cannot check the checksum. */
     static final String ADDRESS = "^([a-z]{1,16}1[ac-hj-np-z02-9]{59}|[A-Z]{1,16}1[AC-HJ-NP-Z02-9]{59})$";
 
     private static final String SOME_ID = "5f0a3c1d9be27746f0c2aa5d1d6b8f3e4c9a7b20e1f4d3c2b1a09f8e7d6c5b4a";

@@ -20,10 +20,10 @@ class ProblemMappers {
 
     private static final Logger LOG = Logger.getLogger(ProblemMappers.class);
 
-    /** Stack traces that requests can cause a minute. */
+    /** Maximum number of stack traces per minute that requests can cause. */
     static final int FAILURES_PER_MINUTE = 6;
 
-    /** Causes of a failure that are looked at: a chain of them may be a ring. */
+    /** Maximum number of causes to inspect, because a chain of causes may be cyclic. */
     private static final int MAX_CAUSES = 10;
 
     private final RateLimitedLog failures = new RateLimitedLog(LOG, FAILURES_PER_MINUTE);
@@ -38,7 +38,7 @@ class ProblemMappers {
         return HttpProblems.response(e.rejection());
     }
 
-    /** Beside its superclass, for which the framework has a mapper of its own that would come first. */
+    /** Needed in addition to the mapper of the superclass, because the framework's own mapper would take precedence. */
     @ServerExceptionMapper(priority = 1)
     Response map(MismatchedInputException e) {
         return HttpProblems.response(JsonProblems.of(e));
@@ -62,8 +62,7 @@ class ProblemMappers {
             return HttpProblems.response(JsonProblems.of(json));
         }
         int status = e.getResponse().getStatus();
-        // A parameter that is not a number counts as "not found" in Jakarta REST; the person who typed it thinks
-        // otherwise.
+        // Jakarta REST reports a non-numeric parameter as "not found", but it is a bad request.
         if (status == 404 && e.getCause() != null) {
             return HttpProblems.response(new Rejection(
                     RejectionReason.MALFORMED_REQUEST, "a parameter of the query or the path is not a whole number"));
@@ -85,7 +84,7 @@ class ProblemMappers {
                 RejectionReason.INTERNAL_ERROR, "the node failed to answer this request; its log says why"));
     }
 
-    /** The node's own disk speaks through {@link StorageException}, so other input and output is the client's connection. */
+    /** Disk errors arrive as {@link StorageException}, so any other I/O error comes from the client's connection. */
     private static boolean isOfTheConnection(Exception e) {
         Throwable cause = e;
         for (int i = 0; i < MAX_CAUSES && cause != null; i++) {

@@ -22,7 +22,7 @@ final class ProblemStatus {
             case ADMIN_KEY_REQUIRED, FOREIGN_ORIGIN, NODE_KEY_NOT_ALLOWED, BANNED -> 403;
             // A block that exists, but whose body this node never had.
             case NOT_FOUND, BELOW_SNAPSHOT_BASE -> 404;
-            // The state here is another than the sender thought: look again, then decide.
+            // The request conflicts with the current state. The sender should read the state again.
             case NONCE_TOO_LOW,
                     NONCE_GAP,
                     ALREADY_KNOWN,
@@ -32,7 +32,7 @@ final class ProblemStatus {
                     LAB_OFF,
                     NOT_A_VALIDATOR -> 409;
             case SIZE_LIMIT, BODY_TOO_LARGE -> 413;
-            // Well formed, but a rule of the network speaks against it.
+            // Well-formed, but breaks a rule of the network.
             case WRONG_NETWORK,
                     INVALID_SIGNATURE,
                     FEE_BELOW_MINIMUM,
@@ -62,7 +62,7 @@ final class ProblemStatus {
                     ALREADY_CONNECTED,
                     INVALID_NODE_KEY_PROOF,
                     UNEXPECTED_MESSAGE -> 422;
-            // A limit of ours that this sender met: later, or less.
+            // The sender reached a limit of this node, and should retry later or send less.
             case NONCE_TOO_FAR_AHEAD, SENDER_LIMIT -> 429;
             case INTERNAL_ERROR -> 500;
             case MEMPOOL_FULL,

@@ -37,11 +37,11 @@ class QueryGuard {
     }
 
     /**
-     * Looks for what is wrong with a query.
+     * Validates a query.
      *
      * @param known types of the parameters that the call takes
      * @param given the query
-     * @param reads whether the call changes nothing: then parameters that it does not know are passed over, as caches and
+     * @param reads whether the call changes nothing: then parameters that it does not know are skipped, as caches and
      *     proxies add some
      */
     static Optional<String> fault(Map<String, Class<?>> known, Map<String, List<String>> given, boolean reads) {

@@ -15,7 +15,7 @@ final class RequestChecks {
     private RequestChecks() {}
 
     /**
-     * Passes a number on that lies within its bounds.
+     * Returns the number if it is in range.
      *
      * @throws ProblemException otherwise
      */

@@ -22,7 +22,7 @@ class RouteProblems {
 
     private static final int BEFORE_ALL_OTHERS = -10_000;
 
-    /** After the framework has noted its limit for the body, and before anybody reads it. */
+    /** After the framework has noted its limit for the body, and before the body is read. */
     private static final int BEFORE_THE_BODY = -1;
 
     private static final List<Integer> STATUSES = List.of(400, 404, 405, 406, 413, 415, 500, 503);
@@ -40,7 +40,7 @@ class RouteProblems {
         router.options().order(BEFORE_THE_BODY).handler(RouteProblems::tellMethods);
     }
 
-    /** The framework refuses such a body as well, but without a word. */
+    /** The framework refuses such a body as well, but without an explanation. */
     private void refuseLargeBody(RoutingContext context) {
         if (declaredBytes(context) > maxBodyBytes) {
             refuseUnread(context, HttpProblems.of(413));
@@ -49,14 +49,14 @@ class RouteProblems {
         }
     }
 
-    /** Answers and closes the connection: nobody should have to send what nobody reads. */
+    /** Answers and closes the connection, so that the client need not send the rest of the body. */
     static void refuseUnread(RoutingContext context, Problem problem) {
         context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         answer(context, problem)
                 .onComplete(sent -> context.request().connection().close());
     }
 
-    /** The framework would end such a request without a word as well. */
+    /** The framework would end such a request without an explanation as well. */
     private static void leaveChunksToBodyLimit(RoutingContext context) {
         if (context.request().getHeader(HttpHeaders.CONTENT_LENGTH) == null) {
             context.put(VertxHttpRecorder.MAX_REQUEST_SIZE_KEY, Long.MAX_VALUE);

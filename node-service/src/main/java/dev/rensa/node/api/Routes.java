@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of this node as {@link NodeApi}, {@link QuorumApi}, {@link LabValidatorApi} and {@link EventsResource} declare them. */
+/**
+ * The calls of this node as {@link NodeApi}, {@link QuorumApi}, {@link LabValidatorApi} and {@link EventsResource}
+ * declare them.
+ */
 final class Routes {
 
     /**

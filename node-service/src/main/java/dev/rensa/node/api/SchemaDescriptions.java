@@ -21,7 +21,7 @@ final class SchemaDescriptions {
     private static final String HEADER = "^[0-9a-f]{320}$";
     private static final String ADDRESS = "^[a-z]{1,16}1[ac-hj-np-z02-9]{59}$";
 
-    /** What a field of this name is in every answer; a name with the schema before it goes first. */
+    /** The description of each field name. A name qualified with its schema takes precedence. */
     private static final Map<String, String> PATTERNS = Map.ofEntries(
             Map.entry("id", HASH),
             Map.entry("hash", HASH),
@@ -94,7 +94,7 @@ final class SchemaDescriptions {
         }
     }
 
-    /** Something must be asked for, and a link that is cut has neither delay nor loss. */
+    /** At least one fault must be set, and a link that is cut has neither delay nor loss. */
     private static void describeFault(Schema fault) {
         Schema cut = OASFactory.createSchema().constValue(true);
         FieldRules.refuse(

@@ -57,7 +57,7 @@ final class StatusDescriptions {
     private StatusDescriptions() {}
 
     /**
-     * Adds the refusals to what a call answers.
+     * Adds the error responses of a call.
      *
      * @param name such as {@code GET /chain}
      */

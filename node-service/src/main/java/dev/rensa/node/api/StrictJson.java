@@ -12,7 +12,8 @@ import jakarta.inject.Singleton;
 class StrictJson implements ObjectMapperCustomizer {
 
     @Override
-    @SuppressWarnings("deprecation") // The mapper is handed in built; its builder's form of this switch comes too late.
+    @SuppressWarnings("deprecation") // The mapper is already built, so the builder's form of this setting cannot be
+                                     // used.
     public void customize(ObjectMapper mapper) {
         mapper.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         mapper.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);

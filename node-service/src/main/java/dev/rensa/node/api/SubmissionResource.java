@@ -89,7 +89,7 @@ public class SubmissionResource implements SubmissionApi {
         return dryRun
                 ? submissions
                         .tryOut(transaction)
-                        // Estimates walk over the mempool, which is no work for the writer or an event loop.
+                        // Estimates walk over the mempool, so they must not run on the writer or an event loop.
                         .thenApplyAsync(trial -> view(transaction, trial.admission(), consequences(transaction, trial)))
                 : submissions.submit(transaction).thenApply(admission -> view(transaction, admission, null));
     }

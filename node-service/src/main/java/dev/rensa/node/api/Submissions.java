@@ -12,19 +12,19 @@ public interface Submissions {
     /**
      * Offers a transaction; many of these are handed to the writer together.
      *
-     * @return what became of it; fails with a {@link ProblemException} when too many wait
+     * @return the outcome of it; fails with a {@link ProblemException} when too many wait
      */
     CompletionStage<Admission> submit(Transaction transaction);
 
     /**
      * Offers a batch.
      *
-     * @return one answer a transaction, in order; fails with a {@link ProblemException} when too many wait
+     * @return one answer per transaction, in order; fails with a {@link ProblemException} when too many wait
      */
     CompletionStage<List<Admission>> submitAll(List<Transaction> transactions);
 
     /**
-     * Asks what would become of a transaction if it were offered; nothing is taken.
+     * Performs a dry run of a submission.
      *
      * @return the answer; fails with a {@link ProblemException} when too many wait
      */

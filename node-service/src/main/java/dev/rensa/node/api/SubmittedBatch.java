@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, List<RejectedView> rejections) {
 
-    /** Reads a transaction of each line; empty lines are passed over and not counted. */
+    /** Reads one transaction per line; empty lines are skipped and not counted. */
     static SubmittedBatch ofLines(byte[] lines, int most, String addressPrefix, ObjectMapper json) {
         ObjectReader reader = json.readerFor(TransactionRequest.class);
         SubmittedBatch batch = new SubmittedBatch(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -43,8 +43,8 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
     }
 
     /**
-     * Reads packed transactions. One with a bad field is refused for itself; one that does not tell where it ends takes all
-     * behind it with it, for nobody knows where the next one begins.
+     * Reads packed transactions. A transaction with an invalid field is rejected individually. If its length cannot be
+     * determined, the rest of the batch is rejected too.
      */
     static SubmittedBatch ofPacked(byte[] packed, int most) {
         SubmittedBatch batch = new SubmittedBatch(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

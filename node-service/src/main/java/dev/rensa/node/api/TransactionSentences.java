@@ -11,7 +11,7 @@ import java.time.Instant;
 /** Human-readable explanations of a transaction's state. */
 final class TransactionSentences {
 
-    /** Beyond this many blocks' usual time the newest block is called old. */
+    /** The newest block counts as old after this many block intervals. */
     private static final int OLD_AFTER_BLOCKS = 10;
 
     private TransactionSentences() {}
@@ -36,7 +36,7 @@ final class TransactionSentences {
                 + (queue.blocks() == 1 ? "" : " A replacement with a 10% higher fee may be mined sooner (GET /fees).");
     }
 
-    /** A reason beside the order of fees; empty when there is none. */
+    /** A reason for the delay other than the fee order; empty if there is none. */
     static String oldHead(long ageMillis, Genesis genesis) {
         // Validators make a block at least with every heartbeat.
         long usualMillis = OLD_AFTER_BLOCKS * genesis.spacingMillis()

@@ -14,7 +14,7 @@ final class TransactionViews {
 
     private TransactionViews() {}
 
-    /** One that waits in the mempool. */
+    /** A transaction in the mempool. */
     static TransactionView waiting(PooledTransaction pooled, String prefix) {
         OptionalLong missingNonce = pooled.missingNonce();
         return view(
@@ -25,12 +25,12 @@ final class TransactionViews {
                 missingNonce.isEmpty() ? null : missingNonce.getAsLong());
     }
 
-    /** One in a canonical block. */
+    /** A transaction in a canonical block. */
     static TransactionView mined(Transaction transaction, Place place, String prefix) {
         return view(transaction, prefix, "mined", place, null);
     }
 
-    /** One in a block that is on no canonical chain: as far as this block goes, it waits. */
+    /** A transaction in a block outside the canonical chain. That block does not confirm it. */
     static TransactionView abandoned(Transaction transaction, String prefix) {
         return view(transaction, prefix, "abandoned", null, null);
     }
@@ -59,7 +59,7 @@ final class TransactionViews {
     }
 
     /**
-     * Where a mined transaction stands.
+     * The position of a mined transaction.
      *
      * @param confirmations blocks from that one to the tip, itself included
      * @param isFinal whether nothing can undo its block

@@ -26,10 +26,12 @@ public interface ValidatorControl {
 
     ValidatorsView view();
 
-    /** Proof that the transaction at a position of a canonical block is final; empty while the proof has not arrived. */
+    /**
+     * Proof that the transaction at a position of a canonical block is final; empty while the proof has not arrived.
+     */
     Optional<Receipt> receipt(Block block, int index);
 
-    /** Lets this validator vote for a node to be a validator, or to be none. */
+    /** Votes to add a node to the validators, or to remove it. */
     CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator);
 
     /** Lets this validator vote without its history. */

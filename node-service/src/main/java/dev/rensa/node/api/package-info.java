@@ -2,10 +2,10 @@
 ///
 /// **Clients of the event stream share one buffer** and read it at their own speed. A slow client costs nothing
 /// until it is behind the end of the buffer, and a client that reconnects is treated in the same way. Events
-/// are created on a separate thread, and only for types that somebody has asked for recently.
+/// are created on a separate thread, and only for types that a client has requested recently.
 ///
 /// **Limits apply to all requests together.** Request bodies take memory as they arrive, so a client that sends
-/// nothing blocks nobody. Large responses use one of four places. While other clients wait, a client must
+/// nothing blocks no other client. Large responses use one of four slots. While other clients wait, a client must
 /// transfer at least 256 KiB per second. HTTP/2 is disabled, because unread data of one stream would not show
 /// on its connection.
 ///

@@ -34,7 +34,7 @@ final class BackgroundThread implements BackgroundWork, AutoCloseable {
         try {
             thread.execute(() -> run(work, whenDone));
         } catch (RejectedExecutionException e) {
-            // The node is stopping: nobody waits for the answer any more.
+            // The node is stopping, so the result is no longer needed.
         }
     }
 

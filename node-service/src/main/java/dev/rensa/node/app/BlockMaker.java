@@ -30,10 +30,10 @@ final class BlockMaker {
     /** Longer than any task of the writer; a miner that waits for longer gives up. */
     private static final long WRITER_BOUND_SECONDS = 30;
 
-    /** Pause before it is looked again whether a state root is computed. */
+    /** The polling interval while a state root is being computed. */
     private static final long ROOT_PAUSE_MILLIS = 10;
 
-    /** It should not happen, and would happen with every block. */
+    /** Rejections are not expected, but a cause would affect every block. */
     private final RateLimitedLog refused = new RateLimitedLog(Logger.getLogger(BlockMaker.class), 1);
 
     private final WriterThread writer;
@@ -62,7 +62,7 @@ final class BlockMaker {
         return await(draft(account)).complete();
     }
 
-    /** Asks for what a template is made of, and does not wait. At a checkpoint it comes once the state root is computed. */
+    /** Requests a block draft without waiting. At a checkpoint it completes once the state root is computed. */
     CompletionStage<BlockDraft> draft(PublicKey account) {
         return writer.callSoon(() -> assemble(account))
                 .thenCompose(draft ->
@@ -96,7 +96,7 @@ final class BlockMaker {
         return chain.head().hash().equals(template.header().parent());
     }
 
-    /** Offers a block; answers whether it is the head now. */
+    /** Offers a block; returns whether it is the head now. */
     boolean offer(Block block) throws InterruptedException {
         return await(writer.callSoon(() -> {
             CompletableFuture<Boolean> connected = new CompletableFuture<>();
@@ -110,7 +110,7 @@ final class BlockMaker {
         }));
     }
 
-    /** Whether the accounts of a checkpoint are being taken over: nothing is mined below them. */
+    /** Whether the accounts of a checkpoint are being imported: nothing is mined below them. */
     boolean isJoining() {
         return core.snapshot().state() != SnapshotProgress.State.NONE;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConditionLog {
 
-    /** Looks after which a trouble that lasts is told again. */
+    /** The number of checks after which a lasting problem is logged again. */
     static final int REPEAT_LOOKS = 60;
 
     private final Supplier<Optional<Trouble>> source;
@@ -24,18 +24,18 @@ final class ConditionLog {
     private int looksInTrouble;
 
     /**
-     * Something that is wrong.
+     * A problem.
      *
-     * @param kind another one is worth a line at once; figures that change with every look are no part of it
+     * @param kind a different kind is logged immediately, so it must not contain changing figures
      * @param sentence what is wrong, and what to do
      */
     record Trouble(Object kind, String sentence) {}
 
     /**
-     * Prepares it.
+     * Creates the log.
      *
-     * @param patienceLooks how many looks in a row must find a trouble before it is told
-     * @param over told when there is no trouble any more
+     * @param patienceLooks how many consecutive checks must find a problem before it is logged
+     * @param over called when the problem has ended
      */
     ConditionLog(
             Supplier<Optional<Trouble>> source,

@@ -24,13 +24,13 @@ final class EnvironmentCheck implements AutoCloseable {
 
     private static final long LOOK_SECONDS = 5;
 
-    /** Tasks of the writer take milliseconds; from twice this on the node counts as dead. */
+    /** Writer tasks normally take milliseconds. The liveness check fails at twice this time. */
     static final long SLOW_MILLIS = 5_000;
 
-    /** A node without peers says so after this many looks: others may be starting too. */
+    /** The number of checks before missing peers are logged. Other nodes may still be starting. */
     static final int LONELY_LOOKS = 12;
 
-    /** Room for some hours of full blocks on most networks. */
+    /** Room for a few hours of full blocks on most networks. */
     static final long LITTLE_ROOM_BYTES = 512L << 20;
 
     private static final Logger LOG = Logger.getLogger(EnvironmentCheck.class);
@@ -67,7 +67,7 @@ final class EnvironmentCheck implements AutoCloseable {
         try {
             logs.forEach(ConditionLog::look);
         } catch (RuntimeException e) {
-            // One that fails must not be the last.
+            // A failure must not cancel the schedule.
             LOG.error("Could not check the clock, the disk and the peers", e);
         }
     }
@@ -103,7 +103,7 @@ final class EnvironmentCheck implements AutoCloseable {
                                 + " MiB left. The node stops when the disk is full."));
     }
 
-    /** Only a node that knows of others misses them: one alone is a network too. */
+    /** Reports missing peers only if other nodes are known. A single node is a valid network. */
     static Optional<Trouble> peers(int connected, List<Candidate> candidates) {
         List<Rejection> refusals = candidates.stream()
                 .flatMap(candidate -> candidate.rejection().stream())

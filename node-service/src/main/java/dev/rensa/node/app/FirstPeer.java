@@ -16,14 +16,16 @@ import java.util.function.Supplier;
  * because it must be able to start a network alone. The wait never takes longer than {@link #PATIENCE_MILLIS}, whatever
  * name servers and other nodes do.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 final class FirstPeer {
 
     /** Time for several attempts, of which each may take as long as a connection and a handshake: 8 s. */
     static final long PATIENCE_MILLIS = 20_000;
 
-    /** Why a node that is starting does not answer. Other refusals come from a node that answers, and seldom change. */
+    /**
+     * The reasons that are typical of a starting node. Other refusals come from a node that answers, and seldom change.
+     */
     private static final Set<RejectionReason> PASSING =
             EnumSet.of(RejectionReason.UNREACHABLE, RejectionReason.TIMED_OUT, RejectionReason.SHUTTING_DOWN);
 

@@ -9,8 +9,8 @@ import jakarta.inject.Singleton;
 class FrameworkMeters {
 
     /**
-     * The framework registers this gauge once an event loop group, without a tag that tells them apart: all but the first
-     * are ignored with a warning, and the first alone says nothing.
+     * The framework registers this gauge once per event loop group, without a tag that tells them apart: all but the
+     * first are ignored with a warning, and the first alone is meaningless.
      */
     private static final String AMBIGUOUS = "netty.eventexecutor.workers";
 

@@ -57,7 +57,7 @@ final class MaintenanceCommands {
     private final ProgressBar progress;
 
     /**
-     * Prepares.
+     * Creates the commands.
      *
      * @param settings read when a command needs them
      */
@@ -69,7 +69,7 @@ final class MaintenanceCommands {
     }
 
     /** With the settings that a node would have, on the standard streams. */
-    @SuppressWarnings("SystemConsoleNull") // Java 25 answers null again where nobody watches (JDK-8351435).
+    @SuppressWarnings("SystemConsoleNull") // Java 25 again returns null if there is no terminal (JDK-8351435).
     static MaintenanceCommands ofProcess() {
         Console console = System.console();
         return new MaintenanceCommands(

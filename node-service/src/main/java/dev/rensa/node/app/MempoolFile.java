@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
  * Stores the mempool across restarts. The file is optional, so a read or write failure is only logged.
  *
  * <pre>
- * 8 "RNSMPOOL" | u16 version | u32 network id | transactions, one behind another
+ * 8 "RNSMPOOL" | u16 version | u32 network id | transactions, one after another
  * </pre>
  */
 final class MempoolFile {
@@ -44,8 +44,8 @@ final class MempoolFile {
     }
 
     /**
-     * Writes aside, waits for the medium and moves into place, so that a kill or a loss of power leaves the old file or the
-     * new one. From any thread.
+     * Writes a temporary file, syncs it and renames it, so that a crash or a power loss leaves the old file or the new
+     * one. From any thread.
      */
     synchronized void save(List<Transaction> transactions) {
         if (closed) {
@@ -74,7 +74,7 @@ final class MempoolFile {
         }
     }
 
-    /** A part of a file would only take the room that is missing. */
+    /** Deletes a partial file, which would only waste scarce disk space. */
     private static void drop(Path aside) {
         try {
             Files.deleteIfExists(aside);
@@ -83,7 +83,7 @@ final class MempoolFile {
         }
     }
 
-    /** The same for the last time: nothing older that is still to be saved replaces it. */
+    /** Saves for the last time. An older save that is still pending cannot overwrite it. */
     synchronized void saveLast(List<Transaction> transactions) {
         save(transactions);
         closed = true;
@@ -133,7 +133,7 @@ final class MempoolFile {
         }
     }
 
-    /** A whole file that is not for this node. */
+    /** The file is intact but does not fit this node. */
     private static final class UnsuitableException extends Exception {
         private static final long serialVersionUID = 1;
 

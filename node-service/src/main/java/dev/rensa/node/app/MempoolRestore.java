@@ -17,7 +17,7 @@ import org.jboss.logging.Logger;
  */
 final class MempoolRestore {
 
-    /** Transactions that are offered at once, each time some milliseconds of the writer's. */
+    /** Transactions per batch. A batch takes the writer a few milliseconds. */
     private static final int BATCH = 2_000;
 
     private static final Logger LOG = Logger.getLogger(MempoolRestore.class);
@@ -27,7 +27,7 @@ final class MempoolRestore {
     /**
      * Offers all of them, in order.
      *
-     * @param writer runs the offers on the writer thread, when there is something to judge them by
+     * @param writer runs the offers on the writer thread, once the accounts are available
      * @param submit called by it; answers later
      */
     void begin(
@@ -47,7 +47,7 @@ final class MempoolRestore {
         LOG.infof("Restored %d of %d saved transactions", taken, admissions.size());
     }
 
-    /** What is to be saved for the next run: what waits and, behind it, what was not judged yet. */
+    /** The transactions to save: those in the mempool, followed by the restored ones that are not validated yet. */
     List<Transaction> with(List<Transaction> waiting) {
         if (unjudged.isEmpty()) {
             return waiting;

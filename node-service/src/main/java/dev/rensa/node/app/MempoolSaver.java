@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * another thread writes the file. The next interval starts after the write. An unchanged mempool is not written again.
  */
 final class MempoolSaver {
-    /** Of a full mempool of the default size some 6 MB a second are written so, while it changes. */
+    /** With this interval, a full and changing mempool of the default size causes about 6 MB of writes per second. */
     static final long PAUSE_MILLIS = 10_000;
 
     private final Timers timers;
@@ -24,7 +24,7 @@ final class MempoolSaver {
     private long savedChanges;
 
     /**
-     * Prepares it.
+     * Creates an instance.
      *
      * @param changes a number that differs whenever the mempool does
      * @param waiting what is to be saved, asked on the writer thread

@@ -25,21 +25,21 @@ import org.jspecify.annotations.Nullable;
 /** Mines in short slices within the hash rate limit, while the mining mode and the node's state allow it. */
 final class MinerThread implements Miner, AutoCloseable {
 
-    /** Time between two looks at the head while hashing; also what a new head costs at most. */
+    /** How often the head is checked while hashing. This is also the most time wasted after a new head. */
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    /** Most hashes of a slice without a cap worth the name: some forty milliseconds. */
+    /** Maximum number of hashes per slice when the rate is practically unlimited: about 40 ms. */
     private static final long MAX_SLICE = 250_000;
 
-    /** A template takes in new transactions once it is this old, and a new time. */
+    /** The age at which a template gets new transactions and a new timestamp. */
     private static final long REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Rest while there is nothing to mine. */
+    /** Pause while there is nothing to mine. */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Rest after a failure, so that one which stays does not fill the log. */
+    /** Pause after a failure, so that a lasting failure does not fill the log. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
     private final BlockMaker maker;
@@ -53,7 +53,7 @@ final class MinerThread implements Miner, AutoCloseable {
     private final AtomicLong blocksFound = new AtomicLong();
     private final WorkLoop loop;
 
-    /** Asked for to replace the template that is searched. Touched by the miner's thread alone. */
+    /** The requested replacement of the current template. Miner thread only. */
     private @Nullable CompletionStage<BlockDraft> fresher;
 
     /** Prepares the thread; {@link #begin} starts it. */
@@ -140,7 +140,7 @@ final class MinerThread implements Miner, AutoCloseable {
         };
     }
 
-    /** The one that was asked for while the last was searched, if it still builds upon the head. */
+    /** Uses the template that was requested during the last search, if it still builds on the head. */
     private BlockTemplate nextTemplate() throws InterruptedException {
         CompletionStage<BlockDraft> asked = fresher;
         if (asked != null) {
@@ -181,7 +181,7 @@ final class MinerThread implements Miner, AutoCloseable {
         boolean outdated = ageNanos > STALE_NANOS
                 || (ageNanos > REFRESH_NANOS && !template.full() && maker.bytesWaiting() != bytesAtStart);
         if (outdated && fresher == null) {
-            // Until it is there the search goes on: a busy writer must not cost work.
+            // Keep searching until the new template arrives, so that a busy writer does not pause mining.
             fresher = maker.draft(account);
         }
         boolean replaced = fresher != null && fresher.toCompletableFuture().isDone();

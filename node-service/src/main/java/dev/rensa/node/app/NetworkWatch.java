@@ -97,7 +97,7 @@ final class NetworkWatch implements NetworkReport {
                 orNull(candidate.nextAttemptMillis()));
     }
 
-    /** A cut is known before the next dial meets it. */
+    /** Reports a cut link without waiting for the next dial. */
     private Optional<Rejection> whyNot(Candidate candidate) {
         Optional<Rejection> cut = candidate.nodeKey().flatMap(key -> node.lab.flatMap(lab -> lab.judge(key)));
         return candidate.state() == Candidate.State.CONNECTED ? Optional.empty() : cut.or(candidate::rejection);

@@ -29,7 +29,7 @@ record NoMiner(PublicKey account) implements Miner {
         throw refusal();
     }
 
-    /** {@inheritDoc} There is none, so it stands still already. */
+    /** {@inheritDoc} Does nothing, because there is no miner. */
     @Override
     public void stop() {}
 

@@ -13,31 +13,36 @@ import java.util.Optional;
 @ConfigMapping(prefix = "rensa")
 public interface NodeConfig {
 
-    /** Where the node's key, its chain and its mempool lie. One node a directory. */
+    /** The directory for the node's key, chain and mempool. Each node needs its own. */
     @WithDefault("data")
     Path dataDir();
 
     /**
-     * File with this node's key, such as a validator's from a Secret. Where there is no such file the node has the key in its data
-     * directory.
+     * File with this node's key, such as a validator's from a Secret. If the file does not exist, the node uses the key
+     * in its data directory.
      */
     Optional<Path> keyFile();
 
-    /** A name for people, at most 64 characters of printable ASCII; {@code node-} and the start of the node key if unset. */
+    /**
+     * A display name, at most 64 characters of printable ASCII; {@code node-} and the start of the node key if unset.
+     */
     Optional<String> name();
 
     /** The network's genesis document; the development network if unset. */
     Optional<Path> genesisFile();
 
-    /** Whether this is in earnest: then the development network, whose faucet key everybody knows, is refused. */
+    /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
     @WithDefault("false")
     boolean production();
 
-    /** Most blocks that are ever abandoned for a better branch; a deeper reorganisation is refused with an alert. */
+    /**
+     * Maximum number of blocks that are ever abandoned for a better branch; a deeper reorganisation is refused with an
+     * alert.
+     */
     @WithDefault("10000")
     int maxReorgDepth();
 
-    /** What administrative calls must bring; without one they answer on loopback alone. */
+    /** The key for administrative calls. Without one, they are allowed only on loopback. */
     Optional<String> adminKey();
 
     Peer peer();
@@ -70,15 +75,15 @@ public interface NodeConfig {
         /** Name or address under which others reach this node; if unset, where its connections come from. */
         Optional<String> advertisedHost();
 
-        /** Most connections, in both directions together. */
+        /** Maximum number of connections, in both directions together. */
         @WithDefault("64")
         int max();
 
-        /** How many of these this node dials itself; those who dial it never get the last eighth of all. */
+        /** Maximum number of outbound connections. An eighth of all connections is reserved for them. */
         @WithDefault("8")
         int maxOutbound();
 
-        /** Most connections that come from one address; loopback is exempt. */
+        /** Maximum number of connections that come from one address; loopback is exempt. */
         @WithDefault("8")
         int maxPerAddress();
 
@@ -100,7 +105,7 @@ public interface NodeConfig {
         /** PEM file of the certificate's private key (PKCS #8). */
         Optional<Path> key();
 
-        /** PEM file of the authorities whose certificates are taken. */
+        /** PEM file of the authorities whose certificates are trusted. */
         Optional<Path> trust();
 
         /** Whether nodes that dial this one must show a certificate too. */
@@ -128,7 +133,7 @@ public interface NodeConfig {
 
         Multicast multicast();
 
-        /** Whether addresses that peers tell of are tried. */
+        /** Whether addresses from peers are tried. */
         @WithDefault("true")
         boolean exchangeEnabled();
 
@@ -148,7 +153,7 @@ public interface NodeConfig {
             Optional<String> server();
         }
 
-        /** Calling out on the local network, for a LAN without DNS. */
+        /** Multicast beacons on the local network, for a LAN without DNS. */
         interface Multicast {
 
             @WithDefault("false")
@@ -163,7 +168,7 @@ public interface NodeConfig {
             Optional<String> networkInterface();
         }
 
-        /** Trying ports. */
+        /** Port probing. */
         interface Probe {
 
             @WithDefault("true")
@@ -181,15 +186,15 @@ public interface NodeConfig {
     interface Sync {
 
         /**
-         * How an empty data directory is filled: {@code full} applies every block from block 0, {@code snapshot} takes over the
-         * accounts at a recent checkpoint, proved against its header, and knows older blocks by their headers only. Without
-         * effect once there are blocks.
+         * How an empty data directory is filled: {@code full} applies every block from block 0, {@code snapshot}
+         * imports the accounts at a recent checkpoint, proved against its header, and knows older blocks by their
+         * headers only. Without effect once there are blocks.
          */
         @WithDefault("full")
         SyncMode mode();
     }
 
-    /** Looking for blocks. */
+    /** Mining. */
     interface Mining {
 
         /** Whether the miner runs from the start. */
@@ -199,7 +204,7 @@ public interface NodeConfig {
         @WithDefault("continuous")
         MiningMode mode();
 
-        /** The cap; 20,000 is some three thousandths of a core. */
+        /** The hash rate limit. 20,000 uses about 0.3% of a core. */
         @WithDefault("20000")
         long maxHashesPerSecond();
 
@@ -237,30 +242,29 @@ public interface NodeConfig {
         @WithDefault("16384")
         int maxTransactionBody();
 
-        /** Most transactions of a batch. */
+        /** Maximum number of transactions of a batch. */
         @WithDefault("10000")
         int maxBatch();
 
-        /** Most event streams at once. */
+        /** Maximum number of open event streams. */
         @WithDefault("256")
         int maxEventClients();
 
-        /**
-         * Names, beside this machine's loopback ones, that clients on this machine may call the node by: those of a reverse
-         * proxy that runs here.
-         */
+        /** Additional host names that local clients may use to call the node, such as that of a local reverse proxy. */
         Optional<List<String>> allowedHosts();
     }
 
     /** Breaking the network on purpose. */
     interface Lab {
 
-        /** Whether links to other nodes can be cut, delayed and made lossy by administrative calls. Never in production. */
+        /**
+         * Whether links to other nodes can be cut, delayed and made lossy by administrative calls. Never in production.
+         */
         @WithDefault("false")
         boolean enabled();
     }
 
-    /** What is kept for clients of the event stream that lag or come back. */
+    /** The buffer for event clients that lag or reconnect. */
     interface Events {
 
         @WithDefault("65536")
@@ -270,11 +274,11 @@ public interface NodeConfig {
         @WithDefault("16777216")
         long bufferBytes();
 
-        /** For how long events are kept of a type that nobody listens to any more. */
+        /** How long events of a type are kept after its last subscriber left. */
         @WithDefault("5m")
         Duration resumeWindow();
 
-        /** A silent stream gets a comment this often; a client that takes nothing for as long is cut off. */
+        /** A silent stream gets a comment this often; a client that reads nothing for as long is cut off. */
         @WithDefault("15s")
         Duration keepAlive();
     }

@@ -69,7 +69,7 @@ class NodeCounters {
         evictions(reason).increment();
     }
 
-    /** One series a reason: the enum bounds how many there are. */
+    /** One series per reason: the enum bounds how many there are. */
     private Counter evictions(RejectionReason reason) {
         return Counter.builder("rensa.mempool.evicted")
                 .tag("reason", reason.code())

@@ -34,7 +34,7 @@ final class NodeEvents implements NodeListener {
 
     private static final Logger LOG = Logger.getLogger(NodeEvents.class);
 
-    /** Peers come and go, and split the chain, as often as they like. */
+    /** Rate-limited, because peers can connect, disconnect and cause forks at will. */
     private final RateLimitedLog told = new RateLimitedLog(LOG, 60);
 
     private final RateLimitedLog alerts = new RateLimitedLog(LOG, 6);
@@ -53,7 +53,7 @@ final class NodeEvents implements NodeListener {
         stream.watch(chain::head);
     }
 
-    /** Where addresses go that peers tell of; until then they are dropped. */
+    /** Sets the receiver of addresses from peers. Until then they are dropped. */
     void tellAddressesTo(BiConsumer<PeerInfo, List<PeerAddress>> newAddressBook) {
         addressBook = newAddressBook;
     }

@@ -31,7 +31,7 @@ public final class NodeMain {
         System.exit(status);
     }
 
-    /** What the operator can mend is told in a sentence; a stack trace would only hide it. */
+    /** Logs a problem that the operator can fix as one sentence. A stack trace would only hide it. */
     private static void tell(Throwable failure) {
         Logger log = Logger.getLogger(NodeMain.class);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

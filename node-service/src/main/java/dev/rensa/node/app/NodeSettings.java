@@ -42,7 +42,7 @@ final class NodeSettings {
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** What a stream needs at least, and what an operator may set. */
+    /** The configured limits of the event stream, checked against their minimums. */
     static EventLimits events(NodeConfig config) {
         NodeConfig.Events events = config.events();
         requireAtLeast("rensa.events.buffer-events", events.bufferEvents(), 1);
@@ -63,7 +63,7 @@ final class NodeSettings {
         }
     }
 
-    /** How the node meets others, of whose network {@code network} is block 0's hash. */
+    /** The settings of the peer transport. {@code network} is the hash of block 0. */
     static PeerTransportConfig transport(NodeConfig config, BlockHash network, int maxBlockBytes, NodeFacts facts) {
         NodeConfig.Peer peer = config.peer();
         try {
@@ -99,7 +99,7 @@ final class NodeSettings {
         }
     }
 
-    /** All of it or none of it: half a TLS would be mistaken for a whole one. */
+    /** Requires all TLS settings or none, so that a partial configuration is not mistaken for a working one. */
     private static Optional<PeerTls> tls(NodeConfig.Peer peer) {
         NodeConfig.Tls tls = peer.tls();
         if (tls.certificate().isEmpty() && tls.key().isEmpty() && tls.trust().isEmpty()) {

@@ -26,13 +26,16 @@ import org.jboss.logging.Logger;
  */
 final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
 
-    /** Some two milliseconds of work: long enough to be worth handing over, short enough to share a block evenly. */
+    /** About two milliseconds of work: long enough to be worth handing over, short enough to share a block evenly. */
     private static final int CHUNK = 64;
 
-    /** 524,288 transactions: some seconds of work, and more than blocks and submissions bring at once. */
+    /** 524,288 transactions: a few seconds of work, and more than blocks and submissions bring at once. */
     private static final int MAX_WAITING_CHUNKS = 8_192;
 
-    /** While no single transaction came for this long, blocks share none with them: a node that catches up. */
+    /**
+     * After this time without single transactions, blocks are assumed to contain none that were checked before, as when
+     * catching up.
+     */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class);
@@ -117,7 +120,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
         }
     }
 
-    /** Called once for each chunk, whichever that is by then. */
+    /** Called once per queued chunk. It runs whichever chunk is next at that time. */
     private void runNext() {
         Runnable chunk = ofBlocks.poll();
         if (chunk == null) {
@@ -145,7 +148,9 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
         }
     }
 
-    /** Ours, never the sender's: no verdict would be true, so the writer stops the node. */
+    /**
+     * A failed check is a local failure, never the sender's. No result would be correct, so the writer stops the node.
+     */
     private void fail(String what, Throwable cause) {
         writer.execute(() -> {
             throw new AssertionError(what, cause);

@@ -34,10 +34,12 @@ import org.jspecify.annotations.Nullable;
 /** Runs discovery periodically on its own thread, with the configured sources. */
 final class PeerSearch implements AutoCloseable {
 
-    /** A node whose beacon was missed so often is gone. */
+    /** A node is forgotten after this many missed beacons. */
     private static final int CALLS_UNTIL_FORGOTTEN = 4;
 
-    /** Nodes that start together are slow: who did not answer in time is dialled again before the interval is over. */
+    /**
+     * Nodes that start together are slow, so an address that timed out is dialled again before the interval is over.
+     */
     private static final long[] EARLY_MILLIS = {3_000, 8_000, 15_000};
 
     private static final long[] SOON_MILLIS = {0, 700, 2_000, 5_000};
@@ -54,7 +56,7 @@ final class PeerSearch implements AutoCloseable {
     private final ScheduledExecutorService schedule = new ScheduledThreadPoolExecutor(
             1,
             Thread.ofPlatform().name("rensa-discovery").daemon().factory(),
-            // Who heals a link while the node stops asks for a search that is not needed any more.
+            // Healing a link during shutdown requests a search that is no longer needed.
             new ThreadPoolExecutor.DiscardPolicy());
     private final FirstPeer firstPeer;
 
@@ -151,7 +153,7 @@ final class PeerSearch implements AutoCloseable {
         return sources;
     }
 
-    /** Searches at once, some times more while others may be starting too, and then in every interval. */
+    /** Searches immediately, a few more times while other nodes may be starting, and then once per interval. */
     void begin() {
         active = true;
         for (long millis : EARLY_MILLIS) {
@@ -167,12 +169,14 @@ final class PeerSearch implements AutoCloseable {
                 var _ = discovery.run().thenRunAsync(this::searched, schedule);
             }
         } catch (RuntimeException e) {
-            // One that fails must not be the last.
+            // A failure must not cancel the schedule.
             LOG.error("Peer discovery failed; the next run is in " + intervalMillis + " ms", e);
         }
     }
 
-    /** A node without a peer does not wait for the interval: others that start at the same time may answer in a moment. */
+    /**
+     * A node without a peer does not wait for the interval: others that start at the same time may answer in a moment.
+     */
     private void searched() {
         if (discovery.isRunning()) {
             return;
@@ -191,14 +195,14 @@ final class PeerSearch implements AutoCloseable {
         return !transport.links().isEmpty();
     }
 
-    /** Whether the node has started lately, knows of others and has not reached any yet. From any thread. */
+    /** Whether the node has started recently, knows of others and has not reached any yet. From any thread. */
     boolean awaitsFirstPeer() {
         return firstPeer.isAwaited();
     }
 
     /**
-     * Searches at once, and again a little later: links of both sides may be healed one after the other, and a search may be
-     * under way that found them cut.
+     * Searches at once, and again a little later: links of both sides may be healed one after another, and a search may
+     * be in progress that found them cut.
      */
     void soon() {
         for (long millis : SOON_MILLIS) {

@@ -28,7 +28,7 @@ final class RequestedMining implements AutoCloseable {
     /** A request ends after this, however few blocks it has found. */
     private static final long MAX_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    /** Hashes between two looks at the head: some twenty milliseconds. */
+    /** Hashes between two checks of the head: about twenty milliseconds. */
     private static final long SLICE = 100_000;
 
     private final BlockMaker maker;
@@ -80,7 +80,7 @@ final class RequestedMining implements AutoCloseable {
                 }
                 BlockTemplate template = maker.template(account);
                 OptionalLong nonce = search(template, deadlineNanos);
-                // Without a nonce another block took its place: begin again on top of that.
+                // No nonce means that another block arrived first. Start again on top of it.
                 if (nonce.isPresent()) {
                     Block block = template.withNonce(nonce.getAsLong());
                     if (maker.offer(block)) {

@@ -81,13 +81,13 @@ final class RunningNode {
     private final EnvironmentCheck surroundings;
     private final MempoolRestore restore = new MempoolRestore();
 
-    /** Ends when all parts know each other. */
+    /** Completes when all parts are wired. */
     private final CompletableFuture<Boolean> wired = new CompletableFuture<>();
 
     /**
      * Opens everything and starts nothing.
      *
-     * @throws CannotStartException with a sentence for the operator
+     * @throws CannotStartException with a message for the operator
      */
     RunningNode(
             NodeConfig config,
@@ -166,7 +166,10 @@ final class RunningNode {
         wired.complete(true);
     }
 
-    /** Until all is wired the writer rests: a state root that opening asks for must find everybody who goes on with it. */
+    /**
+     * Pauses the writer until all parts are wired. A state root requested during opening must find its listeners
+     * registered.
+     */
     private Chain openChain(Genesis genesis, NodeConfig config) {
         writer.execute(wired::join);
         try {
@@ -206,7 +209,7 @@ final class RunningNode {
                 new ValidatorReporter(stream, counters.quorum(), clock));
     }
 
-    /** Where the store lies. */
+    /** The directory of the store. */
     static Path chainDirectory(NodeConfig config) {
         return config.dataDir().resolve("chain");
     }
@@ -235,7 +238,7 @@ final class RunningNode {
         surroundings.begin();
     }
 
-    /** Ends within some seconds: the miner stops, peers are told, the mempool is saved, the store is closed. */
+    /** Ends within a few seconds: the miner stops, peers are told, the mempool is saved, the store is closed. */
     void stop() {
         long beganNanos = System.nanoTime();
         surroundings.close();
@@ -257,7 +260,7 @@ final class RunningNode {
         }
     }
 
-    /** How far catching up has come. A node that has yet to reach those it knows cannot tell, and is not ready. */
+    /** The progress of synchronisation. A node that has yet to reach those it knows cannot tell, and is not ready. */
     SyncProgress progress() {
         SyncProgress progress = core.progress();
         return search.awaitsFirstPeer() ? progress.notReady() : progress;
@@ -280,7 +283,9 @@ final class RunningNode {
         }
     }
 
-    /** A joining node has no accounts yet to judge transactions by: until it has, they stay among what is to be saved. */
+    /**
+     * A joining node has no accounts to validate transactions against. Until it has, they are kept for the next save.
+     */
     private void restoreMempool() {
         Executor joined = batch -> writer.execute(() -> core.whenJoined(() -> writer.execute(batch)));
         restore.begin(mempoolFile.load(), joined, core::submit);

@@ -12,14 +12,14 @@ final class SearchPauses {
         this.intervalMillis = intervalMillis;
     }
 
-    /** The pause after a search that found nobody. */
+    /** The pause after a search that found no peer. */
     long next() {
         long pause = Math.min(nextMillis, intervalMillis);
         nextMillis = 2 * pause;
         return pause;
     }
 
-    /** There was a peer: who loses all of them searches soon again. */
+    /** Resets the backoff when there is a peer, so that the node searches soon after losing all peers. */
     void reset() {
         nextMillis = SHORTEST_MILLIS;
     }

@@ -19,12 +19,14 @@ final class SettingNames {
 
     private static final String PREFIX = "rensa";
 
-    /** Settings of the other services may stand in the same file, and the build tells its tests where its root is. */
+    /** Settings of the other services may be in the same file, and the build tells its tests where its root is. */
     private static final List<String> FOREIGN = List.of("rensa.wallet.", "rensa.explorer.", "rensa.root");
 
     private static final String VARIABLE_PREFIX = "RENSA_";
 
-    /** A variable is taken for a mistyped one if one letter in so many is wrong; others use the prefix as well. */
+    /**
+     * A variable counts as mistyped if at most one in this many letters is wrong. Other programs use the prefix too.
+     */
     private static final int LETTERS_A_TYPO = 4;
 
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
@@ -39,7 +41,7 @@ final class SettingNames {
         return known;
     }
 
-    /** What is wrong with the names of properties. */
+    /** Reports unknown property names. */
     Optional<String> refuseProperties(Iterable<String> names) {
         for (String name : names) {
             String plain = INDEX.matcher(name).replaceAll("");
@@ -53,7 +55,7 @@ final class SettingNames {
         return Optional.empty();
     }
 
-    /** What is wrong with the names of environment variables. */
+    /** Reports mistyped environment variables. */
     Optional<String> refuseVariables(Iterable<String> names) {
         List<String> variables = known.stream().map(SettingNames::variable).toList();
         for (String name : names) {

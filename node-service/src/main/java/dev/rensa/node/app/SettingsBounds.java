@@ -26,9 +26,9 @@ final class SettingsBounds {
     }
 
     /**
-     * Checks them.
+     * Checks all numeric settings.
      *
-     * @throws CannotStartException with a sentence that names every key that is out of its bounds
+     * @throws CannotStartException with a message that names every key that is out of its bounds
      */
     static void check(NodeConfig config) {
         String broken = all(config).stream()
@@ -58,7 +58,7 @@ final class SettingsBounds {
                 time("rensa.discovery.interval", config.discovery().interval(), A_SECOND),
                 number("rensa.mining.max-hashes-per-second", mining.maxHashesPerSecond(), 1, 1_000_000_000),
                 time("rensa.mining.heartbeat", mining.heartbeat(), A_SECOND),
-                // Beyond it a node needs more memory than anybody gives it.
+                // A larger value would need an unrealistic amount of memory.
                 number("rensa.mempool.max-bytes", mempool.maxBytes(), MEBIBYTE, 64L << 30),
                 number("rensa.mempool.max-per-sender", mempool.maxPerSender(), 1, 1_000_000),
                 number("rensa.mempool.max-nonce-gap", mempool.maxNonceGap(), 0, 1_000_000),
@@ -81,7 +81,7 @@ final class SettingsBounds {
         return new Bounds(key, millis(value), leastMillis, A_YEAR, " ms");
     }
 
-    /** A time that is too long to be counted is too long. */
+    /** Treats a duration that overflows as out of range. */
     private static long millis(Duration value) {
         return value.compareTo(Duration.ofDays(1_000_000)) > 0 ? Long.MAX_VALUE : value.toMillis();
     }

@@ -12,7 +12,7 @@ final class SettingsCheck {
     private SettingsCheck() {}
 
     /**
-     * Looks at all sources.
+     * Checks all sources.
      *
      * @throws CannotStartException naming the setting, its source and the nearest one that exists
      */
@@ -20,7 +20,7 @@ final class SettingsCheck {
         SettingNames names = new SettingNames(NodeConfig.class);
         Set<String> environment = System.getenv().keySet();
         for (ConfigSource source : config.getConfigSources()) {
-            // That of the environment also tells of properties that it makes up of variables, everybody's.
+            // The environment source also derives property names from all variables, including those of other programs.
             if (!(source instanceof EnvConfigSource)) {
                 refuse(names.refuseProperties(source.getPropertyNames()), source.getName());
             }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class SubmissionQueue implements Submissions {
 
-    /** Transactions that may wait for the writer and for their signatures to be checked: some seconds of work. */
+    /** Transactions that may wait for the writer and for their signatures to be checked: a few seconds of work. */
     private static final int MAX_WAITING = 100_000;
 
     /** Transactions that are handed over at once. */
@@ -37,22 +37,22 @@ final class SubmissionQueue implements Submissions {
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicBoolean handoverAsked = new AtomicBoolean();
 
-    /** Who judges transactions, on the writer thread. */
+    /** Validates transactions on the writer thread. */
     @FunctionalInterface
     interface Intake {
 
         /**
          * Offers transactions.
          *
-         * @param whenDone called once with one answer a transaction in the same order, within this call or later
+         * @param whenDone called once with one answer per transaction in the same order, within this call or later
          */
         void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone);
     }
 
     /**
-     * A queue before the writer.
+     * Creates a queue in front of the writer.
      *
-     * @param trials judges a transaction on the writer thread, takes nothing, and tells once
+     * @param trials performs a dry run on the writer thread and reports the result once
      */
     SubmissionQueue(WriterThread writer, Intake intake, BiConsumer<Transaction, Consumer<Trial>> trials) {
         this.writer = writer;
@@ -78,7 +78,7 @@ final class SubmissionQueue implements Submissions {
         CompletableFuture<List<Admission>> answer = new CompletableFuture<>();
         Handover handover = new Handover(
                 transactions,
-                // On another thread: what is made of the answer is not the writer's work.
+                // Complete on another thread, so that the writer does not build the response.
                 admissions -> answer.completeAsync(() -> admissions),
                 answer::completeExceptionally);
         if (!writer.offer(handover::begin)) {
@@ -111,10 +111,10 @@ final class SubmissionQueue implements Submissions {
         return waiting.get();
     }
 
-    /** Callers are event loops: one that finds the writer's queue full is refused, for it must not wait. */
+    /** Callers are event loops and must not block, so they are refused when the writer's queue is full. */
     private void askForHandover() {
         if (handoverAsked.compareAndSet(false, true) && !writer.offer(this::handOver)) {
-            // First the flag, then the queue: who came meanwhile and did not ask is among those refused here.
+            // Clear the flag before draining the queue, so that an offer that arrived meanwhile is also refused here.
             handoverAsked.set(false);
             List<Offer> refused = takeOffers(Integer.MAX_VALUE);
             waiting.addAndGet(-refused.size());
@@ -155,7 +155,7 @@ final class SubmissionQueue implements Submissions {
     private static void answer(List<Offer> batch, List<Admission> admissions) {
         for (int i = 0; i < batch.size(); i++) {
             Admission admission = admissions.get(i);
-            // On another thread: what is made of the answer is not the writer's work.
+            // Complete on another thread, so that the writer does not build the response.
             batch.get(i).answer().completeAsync(() -> admission);
         }
     }
@@ -175,7 +175,7 @@ final class SubmissionQueue implements Submissions {
                 : new ProblemException(RejectionReason.SHUTTING_DOWN, "this node is stopping: use another node");
     }
 
-    /** Transactions on their way through the writer: whatever happens there, they cease to wait exactly once. */
+    /** A batch handed to the writer. It stops counting as waiting exactly once, whatever the outcome. */
     private final class Handover {
 
         private final List<Transaction> transactions;

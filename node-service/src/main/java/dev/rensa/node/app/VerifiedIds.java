@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 final class VerifiedIds {
 
-    /** 65,536 ids, about 3 MB: the transactions of some seconds. */
+    /** 65,536 ids, about 3 MB: the transactions of a few seconds. */
     private static final int SLOTS = 1 << 16;
 
     private final AtomicReferenceArray<TransactionId> slots = new AtomicReferenceArray<>(SLOTS);

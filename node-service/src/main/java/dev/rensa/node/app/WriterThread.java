@@ -31,22 +31,25 @@ final class WriterThread implements Executor, Timers {
     /** Tasks that may wait. Every source of tasks has a smaller bound of its own, so this is met only in a flood. */
     private static final int MAX_WAITING = 65_536;
 
-    /** What those may fill who can be refused; the rest is for peers, whose event loops would have to wait. */
+    /**
+     * The part of the queue for tasks that can be refused. The rest is for peers, whose event loops would otherwise
+     * block.
+     */
     private static final int MAX_OFFERED = MAX_WAITING / 2;
 
     private static final Logger LOG = Logger.getLogger(WriterThread.class);
 
-    /** Of the log, about tasks that fail: a peer might find out how to make them. */
+    /** Limits log lines about failed tasks, because a peer might be able to cause them. */
     private static final int FAILURES_PER_MINUTE = 6;
 
     private final RateLimitedLog failures = new RateLimitedLog(LOG, FAILURES_PER_MINUTE);
 
     private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
 
-    /** What must not wait behind all that peers and clients bring: the miner's, who asks for one thing at a time. */
+    /** Priority tasks that run before those of peers and clients. They come from the miner, one at a time. */
     private final Queue<Runnable> soon = new ConcurrentLinkedQueue<>();
 
-    /** What the writer asks of itself; it must never wait for itself. Touched by the writer alone. */
+    /** Tasks that the writer submits itself. It must never block on its own queue. Writer thread only. */
     private final ArrayDeque<Runnable> own = new ArrayDeque<>();
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
@@ -54,10 +57,10 @@ final class WriterThread implements Executor, Timers {
     private final Thread thread;
     private final Consumer<Throwable> onFailure;
 
-    /** What to end with; null until the node stops. */
+    /** The final task; null until the node stops. */
     private volatile @Nullable Runnable lastTask;
 
-    /** When the task under way began, in nanoseconds; 0 when none is. */
+    /** When the task in progress began, in nanoseconds; 0 when none is. */
     private volatile long taskBeganNanos;
 
     private volatile boolean stopped;
@@ -66,7 +69,7 @@ final class WriterThread implements Executor, Timers {
     /**
      * Starts the thread.
      *
-     * @param onFailure told once when the storage fails, or the JVM does; no task runs after that
+     * @param onFailure called once when the storage fails, or the JVM does; no task runs after that
      */
     WriterThread(Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
@@ -123,7 +126,8 @@ final class WriterThread implements Executor, Timers {
     }
 
     /**
-     * Runs a task next, before all that wait, and hands its result over. For one who asks again only when answered.
+     * Runs a task next, before all that wait, and hands its result over. A caller must wait for the result before it
+     * calls again.
      *
      * @throws RejectedExecutionException once the thread is stopped
      */
@@ -133,7 +137,7 @@ final class WriterThread implements Executor, Timers {
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         soon.add(completing(result, task));
-        // Wakes a writer that rests; one whose queue is full does not.
+        // Wake an idle writer. If the queue is full, the writer is not idle.
         waiting.offer(() -> {});
         return result;
     }
@@ -158,7 +162,7 @@ final class WriterThread implements Executor, Timers {
         return () -> scheduled.cancel(false);
     }
 
-    /** How long the task under way has been running, in milliseconds; 0 when none is. From any thread. */
+    /** How long the task in progress has been running, in milliseconds; 0 when none is. From any thread. */
     long busyMillis() {
         long began = taskBeganNanos;
         return began == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
@@ -186,15 +190,15 @@ final class WriterThread implements Executor, Timers {
     }
 
     /**
-     * Ends behind the task under way: one last task runs, and what waits is dropped, as a kill would drop it. So a stop
-     * takes the time of two tasks, however much waits. After a failure the last task does not run.
+     * Stops after the current task. One last task runs, and queued tasks are dropped as in a crash. A stop therefore
+     * takes two tasks, regardless of the queue's length. After a failure the last task does not run.
      *
      * @param bound how long to wait for that
      */
     void stop(Runnable last, Duration bound) {
         clock.shutdownNow();
         lastTask = last;
-        // Wakes a writer that rests; one whose queue is full does not.
+        // Wake an idle writer. If the queue is full, the writer is not idle.
         waiting.offer(() -> {});
         join(bound);
         stopped = true;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The accounts at the head, with a cache of the recently changed ones. */
 final class AccountStore {
-    /** 65,536 accounts, about 12 MB: senders and miners come again soon. */
+    /** 65,536 accounts, about 12 MB. Senders and miners tend to be used again soon. */
     private static final int CACHE_BITS = 16;
 
     private final ChainStorage storage;

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * them like a joining node.
  */
 final class AuditBase {
-    /** Headers that are taken at once. */
+    /** Headers per step. */
     private static final int HEADERS_A_STEP = 2_000;
 
     /** Accounts that are copied with one batch. */
     private static final int ACCOUNTS_A_BATCH = 10_000;
 
-    /** Buckets that are taken over with one batch. */
+    /** Buckets that are imported with one batch. */
     private static final int BUCKETS_A_BATCH = 256;
 
     private final Genesis genesis;
@@ -89,7 +89,7 @@ final class AuditBase {
             imports.store(first, buckets);
         }
         while (!imports.prepare()) {
-            // Some thousand heights a step.
+            // A few thousand heights a step.
         }
         if (!replayed.install()) {
             throw new StorageException("block " + checkpoint + " is not on the branch of the head");

@@ -5,11 +5,11 @@ package dev.rensa.node.chain;
 public interface AuditProgress {
 
     /**
-     * One more was looked at.
+     * Reports progress.
      *
-     * @param step what is looked at, in the plural: {@code headers}
-     * @param done how many were, from 1
-     * @param expected how many there are about; 0 if nobody knows
+     * @param step the items being checked, in the plural: {@code headers}
+     * @param done the number of checked items, from 1
+     * @param expected the approximate total; 0 if unknown
      */
     void at(String step, long done, long expected);
 }

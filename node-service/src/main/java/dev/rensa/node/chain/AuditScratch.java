@@ -61,7 +61,7 @@ final class AuditScratch implements ChainStorage {
         return scratch.read(reading);
     }
 
-    /** Nothing to do: both storages belong to whoever asked for the audit. */
+    /** Nothing to do: both storages belong to the caller. */
     @Override
     public void close() {}
 }

@@ -19,14 +19,14 @@ public interface BackgroundWork {
     };
 
     /**
-     * Computes something away from the writer, one after another in the order of asking.
+     * Computes something off the writer thread, one after another in request order.
      *
      * @param work a failure of it is our own and stops the node
      * @param whenDone called once, on the writer thread, not within this call, except {@link #AT_ONCE}
      */
     <T> void compute(Supplier<T> work, Consumer<T> whenDone);
 
-    /** Computes something away from the writer, then runs on the writer what came of it. */
+    /** Computes something off the writer thread, then runs the result on the writer. */
     default void run(Supplier<Runnable> work) {
         compute(work, Runnable::run);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class BestBranch {
     static final byte[] TIP_KEY = {'b', 'e', 's', 't'};
 
-    /** Hashes of a locator at most, and how many of them lie densely. */
+    /** The maximum number of hashes in a locator, and how many of them are consecutive. */
     private static final int MAX_LOCATOR = 64;
 
     private static final int DENSE_LOCATOR = 10;
@@ -23,7 +23,7 @@ final class BestBranch {
     private final HeaderTree headers;
     private volatile HeaderRecord tip;
 
-    /** Every block of the branch below this height has its body here. */
+    /** Every block of the branch below this height has a stored body. */
     private volatile long firstMissing;
 
     /** Counts the moves to branches that do not contain the one before. Only the writer thread sets it. */
@@ -32,7 +32,7 @@ final class BestBranch {
     /** Set by the writer thread. */
     private volatile boolean held;
 
-    /** Takes tip and head as stored: up to where they part, every body is here. */
+    /** Takes the stored tip and head. All bodies up to their fork are stored. */
     BestBranch(ChainStorage storage, HeaderTree headers, HeaderRecord tip, HeaderRecord head) {
         this.storage = storage;
         this.headers = headers;
@@ -57,7 +57,7 @@ final class BestBranch {
     long forkHeight(Ledger ledger) {
         long shared = 0;
         long above = Math.min(tip.height(), ledger.head().height()) + 1;
-        // Below a shared block all are shared, so halving finds the last one.
+        // Below a shared block all are shared, so a binary search finds the last one.
         while (above - shared > 1) {
             long middle = (shared + above) >>> 1;
             BlockHash hash = hashAt(middle);
@@ -104,7 +104,7 @@ final class BestBranch {
         skipStoredBodies();
     }
 
-    /** Only the writer thread counts; it is volatile for those who read it. */
+    /** Only the writer thread counts; it is volatile for readers. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void countTurn() {
         turns++;
@@ -126,7 +126,7 @@ final class BestBranch {
         skipStoredBodies();
     }
 
-    /** While bodies are held, none is missing. */
+    /** While bodies are held, none is reported as missing. */
     void holdBodies(boolean hold) {
         held = hold;
         countTurn();

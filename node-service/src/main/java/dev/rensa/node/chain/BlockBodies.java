@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The stored block bodies, with a cache of recently decoded blocks. Thread-safe. */
 final class BlockBodies {
-    /** Bytes of decoded blocks that are kept: what was just accepted is connected, relayed and served right after. */
+    /** Bytes of decoded blocks that are kept. A newly accepted block is connected, relayed and served right after. */
     private static final long MAX_CACHED_BYTES = 16L << 20;
 
     private final ChainStorage storage;

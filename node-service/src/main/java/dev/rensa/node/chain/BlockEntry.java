@@ -7,7 +7,7 @@ import dev.rensa.protocol.work.Work;
 /**
  * A block's entry in the header tree.
  *
- * @param work cumulative work up to and with this block
+ * @param work cumulative work up to and including this block
  */
 public record BlockEntry(BlockHash hash, BlockHeader header, Work work, BlockState state) {
 

@@ -91,7 +91,7 @@ final class BlockExecution {
             }
             feesMon = sum;
         }
-        // R-B5: the miner receives subsidy and fees behind the last transaction, so nobody spends them in the same
+        // R-B5: the miner receives subsidy and fees after the last transaction, so they cannot be spent in the same
         // block.
         long reward = subsidyMon + feesMon;
         if (reward < 0 || miner.balanceMon + reward < 0) {
@@ -129,12 +129,12 @@ final class BlockExecution {
         return Optional.empty();
     }
 
-    /** The genesis bounds all money there can ever be, so this stands between a mistake of ours and the ledger. */
+    /** The genesis limits the total supply, so this only protects the ledger against a bug. */
     private static Optional<Rejection> overflow(String what) {
         return BodyRules.rejected(RejectionReason.MONEY_OVERFLOW, what + " would exceed 2^63 - 1 mon");
     }
 
-    /** The changed accounts as they stand behind the block. */
+    /** The changed accounts after the block. */
     Map<PublicKey, Account> after() {
         Map<PublicKey, Account> after = HashMap.newHashMap(entries.size());
         for (Entry entry : entries.values()) {
@@ -145,7 +145,7 @@ final class BlockExecution {
         return after;
     }
 
-    /** The changed accounts as they stood before the block. */
+    /** The changed accounts before the block. */
     List<Records.Prior> before() {
         List<Records.Prior> before = new ArrayList<>(entries.size());
         for (Entry entry : entries.values()) {

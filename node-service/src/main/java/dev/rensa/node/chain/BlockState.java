@@ -2,7 +2,7 @@ package dev.rensa.node.chain;
 
 /** The validation state of a block. It is stored as its {@link #number()}, so numbers must never be reused. */
 public enum BlockState {
-    /** The header is valid; the body is not here. */
+    /** The header is valid; the body is not stored. */
     HEADER_ONLY(0),
     /** The body is stored; its transactions were not yet applied. */
     BODY_STORED(1),

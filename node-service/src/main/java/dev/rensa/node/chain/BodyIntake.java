@@ -32,7 +32,7 @@ final class BodyIntake {
         this.forkChoice = forkChoice;
     }
 
-    /** Takes a block that nobody looked into yet, but for its signatures. */
+    /** Accepts a block of which only the signatures were checked. */
     BlockOutcome accept(Block block) {
         HeaderRecord record = headers.require(block.hash());
         if (record.hasBody()) {
@@ -49,7 +49,7 @@ final class BodyIntake {
         return store(record, new CheckedBlock(block, Records.encodeBody(block)));
     }
 
-    /** Takes a block that was found to keep all rules that need no account. */
+    /** Accepts a block that satisfies all rules that need no account. */
     BlockOutcome accept(CheckedBlock checked) {
         HeaderRecord record = headers.require(checked.block().hash());
         if (record.isInvalid()) {
@@ -72,7 +72,7 @@ final class BodyIntake {
         return moved.changes().isEmpty() ? new BlockOutcome.Stored() : new BlockOutcome.Connected(moved.changes());
     }
 
-    /** Marks a block and its descendants as invalid; answers how the canonical chain moved. */
+    /** Marks a block and its descendants as invalid; returns how the canonical chain moved. */
     List<ChainChange> invalidate(HeaderRecord record, Rejection why) {
         forkChoice.invalidate(record, why);
         return forkChoice.advance().changes();

@@ -25,8 +25,8 @@ final class BodyRules {
     }
 
     /**
-     * R-B1: the header's transactionsRoot commits to the body. A body that does not match says nothing about the header:
-     * somebody else may have the right one.
+     * R-B1: the header's transactionsRoot commits to the body. A body that does not match says nothing about the
+     * header: another peer may have the right one.
      */
     static Optional<Rejection> checkRoot(Block block) {
         if (block.computedRoot().equals(block.header().transactionsRoot())) {
@@ -38,7 +38,7 @@ final class BodyRules {
                         + " do not match the root in its header");
     }
 
-    /** Reads a body and judges it by all that it says itself. From any thread. */
+    /** Reads a body and checks the rules that need no accounts. From any thread. */
     PreparedBlock prepare(UncheckedBlock unchecked) {
         List<Transaction> transactions;
         try {
@@ -49,7 +49,7 @@ final class BodyRules {
         return prepare(new Block(unchecked.header(), transactions), unchecked::body);
     }
 
-    /** Judges a block that was put together here. From any thread. */
+    /** Validates a block that was put together here. From any thread. */
     PreparedBlock prepare(Block block) {
         return prepare(block, () -> Records.encodeBody(block));
     }
@@ -74,7 +74,7 @@ final class BodyRules {
         Set<TransactionId> ids = HashSet.newHashSet(transactions.size());
         for (int i = 0; i < transactions.size(); i++) {
             Transaction transaction = transactions.get(i);
-            // R-B3: no transaction stands twice in a block.
+            // R-B3: no transaction appears twice in a block.
             if (!ids.add(transaction.id())) {
                 return rejected(
                         RejectionReason.DUPLICATE_TRANSACTION,
@@ -117,8 +117,8 @@ final class BodyRules {
     }
 
     /**
-     * A block with such a transaction is its miner's fault whatever the transaction alone would be, so the block's reason
-     * is always the same, and the sentence names the transaction's.
+     * An invalid transaction in a block is always the miner's fault. The block's reason is therefore always the same,
+     * and the message includes the transaction's reason.
      */
     static Optional<Rejection> invalid(int index, Transaction transaction, RejectionReason why, String detail) {
         return rejected(

@@ -74,7 +74,7 @@ record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int accounts) {
         return firstKeys.get(part);
     }
 
-    /** The first key behind a part. */
+    /** The first key after a part. */
     byte @Nullable [] until(int part, int bucket) {
         return part + 1 < count() ? firstKeys.get(part + 1) : StoredAccounts.endOf(bucket + 1);
     }

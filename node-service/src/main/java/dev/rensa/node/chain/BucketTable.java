@@ -64,7 +64,7 @@ final class BucketTable {
         }
     }
 
-    /** Drops rows, whose buckets the pages have taken in. */
+    /** Deletes rows whose buckets are now included in the pages. */
     static void deleteRows(long first, long end, StorageBatch batch) {
         for (long row = first; row < end; row++) {
             batch.delete(Column.BUCKETS, Records.height(row));

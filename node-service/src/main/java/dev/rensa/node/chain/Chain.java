@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Chain implements ChainView {
 
-    /** How far a block may be dated ahead of the clock of whoever judges it: R-H6 of docs/protocol.md. */
+    /** How far a block may be dated ahead of the validating node's clock: R-H6 of docs/protocol.md. */
     public static final long MAX_FUTURE_MILLIS = ProofOfWork.MAX_FUTURE_MILLIS;
 
     private final Genesis genesis;
@@ -79,10 +79,10 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * Opens the chain that the storage holds, or begins it at the genesis, and moves on to the best branch whose bodies are
-     * here.
+     * Opens the chain that the storage holds, or begins it at the genesis, and moves on to the best branch whose bodies
+     * are stored.
      *
-     * @param maxReorganisationDepth most blocks that are ever abandoned for a better branch, at least 1
+     * @param maxReorganisationDepth maximum number of blocks that are ever abandoned for a better branch, at least 1
      * @param work where state roots are computed
      * @param consensus how this network agrees
      * @throws StorageException if the storage fails, is damaged or holds another network
@@ -100,7 +100,7 @@ public final class Chain implements ChainView {
         GenesisState.ensure(genesis, block0, storage);
         Chain chain = new Chain(genesis, block0, storage, maxReorganisationDepth, work, consensus);
         while (!chain.advance().isEmpty()) {
-            // A kill in the middle of a long way left the rest of it to do.
+            // Finish a long move of the head that a crash interrupted.
         }
         return chain;
     }
@@ -114,14 +114,14 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * Judges headers, each the child of the one before and the first of a known one, and stores them if their branch comes
-     * near the work of our head.
+     * Validates consecutive headers that start at a known parent. Stores them if their branch comes close to the head's
+     * work.
      */
     public HeaderOutcome acceptHeaders(List<BlockHeader> offered, long nowMillis) {
         return guard.writing(() -> intake().accept(offered, false, nowMillis));
     }
 
-    /** Judges headers on top of a branch that showed too little work so far. Nothing is stored. */
+    /** Validates headers on top of a branch that showed too little work so far. Nothing is stored. */
     public HeaderOutcome extend(HeaderBranch branch, List<BlockHeader> offered, long nowMillis) {
         return guard.writing(() -> intake().extend(branch, offered, nowMillis));
     }
@@ -136,9 +136,9 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * Judges a block whose signatures were checked, stores it and follows the best branch.
+     * Validates a block whose signatures were checked, stores it and follows the best branch.
      *
-     * <p>The way to the best branch may be longer than one call goes (1,024 blocks or 64 MiB): {@link #advance} goes on.
+     * <p>One call moves the head by at most 1,024 blocks or 64 MiB. {@link #advance} continues from there.
      */
     public BlockOutcome acceptBlock(Block block, long nowMillis) {
         return guard.writing(() -> {
@@ -153,18 +153,18 @@ public final class Chain implements ChainView {
         });
     }
 
-    /** Looks into a body and holds it against its header, without accounts and signatures. From any thread. */
+    /** Decodes a body and checks it against its header, without accounts and signatures. From any thread. */
     public PreparedBlock prepare(UncheckedBlock unchecked) {
         return bodyRules.prepare(unchecked);
     }
 
-    /** The same for a block that was put together from transactions which are here. From any thread. */
+    /** The same for a block that was rebuilt from known transactions. From any thread. */
     public PreparedBlock prepare(Block block) {
         return bodyRules.prepare(block);
     }
 
     /**
-     * Judges a block on top of the head as if it were connected, and changes nothing. Its signatures were checked.
+     * Validates a block on top of the head as if it were connected, and changes nothing. Its signatures were checked.
      *
      * @throws IllegalStateException if {@link #isTemplateReady} is false
      */
@@ -183,12 +183,12 @@ public final class Chain implements ChainView {
         return guard.writing(() -> bodyIntake.accept(checked));
     }
 
-    /** Taking over the accounts behind a block; see {@link #mayImport} and {@link #install}. */
+    /** The import of a snapshot; see {@link #mayImport} and {@link #install}. */
     public StateImport stateImport() {
         return imports;
     }
 
-    /** Whether an import may begin or goes on: nothing was connected yet, and no state root is being computed. */
+    /** Whether an import may begin or continue: nothing was connected yet, and no state root is being computed. */
     public boolean mayImport() {
         return imports.isUnderWay()
                 || (head().height() == 0 && ledger.stateRoots().isIdle());
@@ -219,8 +219,8 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * Takes an import back, some thousand allocations at each call, so that blocks can be applied from block 0 on. Once called,
-     * it is to be called until it is done; a kill leaves an import of which nothing is here.
+     * Undoes an import, so that blocks can be applied from block 0. Each call restores a few thousand allocations. Once
+     * started, it must be called until it is done. A crash leaves an empty import.
      *
      * @return whether it is done
      */
@@ -238,16 +238,16 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * While bodies are held, none is missing, those that come all the same are only stored, and there is no template: nothing
-     * is to move the head below a snapshot that may come. {@link #advance} goes on when they are held no more.
+     * Keeps the head from moving while a snapshot may still arrive. While bodies are held, none is reported as missing,
+     * received ones are only stored, and there is no template. {@link #advance} continues after the hold ends.
      */
     public void holdBodies(boolean hold) {
         bestBranch.holdBodies(hold);
     }
 
     /**
-     * Marks a block as invalid whose body matches its header and breaks a rule that is not judged here: a signature. What
-     * builds on it is invalid too. A block whose header is unknown, and block 0, are left alone.
+     * Marks a block and its descendants as invalid. It is for a body that matches its header but fails a check made
+     * elsewhere, such as a signature. Block 0 and blocks with unknown headers are ignored.
      *
      * @return how the canonical chain moved
      */
@@ -261,22 +261,22 @@ public final class Chain implements ChainView {
         });
     }
 
-    /** Goes on towards the best branch where the last call stopped at its bound; empty when the head is there. */
+    /** Continues towards the best branch where the last call stopped at its bound; empty when the head is there. */
     public List<ChainChange> advance() {
         return guard.writing(() -> forkChoice.advance().changes());
     }
 
     /**
-     * Whether the head stopped below a block whose state root is still being computed. It may have less work than it had
-     * before, so nobody should be told of it yet.
+     * Whether the head stopped below a block whose state root is still being computed. It may have less work than it
+     * had before, so it should not be announced yet.
      */
     public boolean waitsForStateRoot() {
         return forkChoice.waitsForRoot();
     }
 
     /**
-     * Sets who hears that {@link #advance} can go on, after {@link #waitsForStateRoot} was true. It is told on the writer
-     * thread, outside of any other call of this class.
+     * Sets the listener for when {@link #advance} can continue, after {@link #waitsForStateRoot} was true. It is called
+     * on the writer thread, outside of any other call of this class.
      */
     public void whenStateRootIsComputed(Runnable listener) {
         ledger.stateRoots().whenComputed(() -> {
@@ -294,7 +294,7 @@ public final class Chain implements ChainView {
     }
 
     /**
-     * What the rules demand of a block on top of the head.
+     * The required header fields of a block on top of the head.
      *
      * @throws IllegalStateException if {@link #isTemplateReady} is false
      */
@@ -310,7 +310,9 @@ public final class Chain implements ChainView {
                                 () -> new IllegalStateException("the next block's state root is not computed yet")));
     }
 
-    /** How long no block can follow the head, because the blocks before it are dated too far ahead of this time; else 0. */
+    /**
+     * How long no block can follow the head, because the blocks before it are dated too far ahead of this time; else 0.
+     */
     public long blockedMillis(long nowMillis) {
         HeaderRecord parent = headers.require(ledger.head().hash());
         return Math.max(0, HeaderRules.earliestMillis(parent, headers::require) - MAX_FUTURE_MILLIS - nowMillis);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Call {@link #checkHeaders} and {@link #begin}, then {@link #replay} with every {@link #block} above
  * {@link #baseHeight} to {@link #headHeight} in order, then {@link #compare}. Each of them throws a
- * {@link StorageException} whose message is the first inconsistency. For one thread, but for {@link #block}.
+ * {@link StorageException} whose message is the first inconsistency. Not thread-safe, except for {@link #block}.
  */
 public final class ChainAudit {
     /** Keys that are looked up at once while two tables are compared. */
@@ -44,10 +44,10 @@ public final class ChainAudit {
     private long appliedAbove;
 
     /**
-     * Looks at the single values first.
+     * Checks the metadata first.
      *
      * @param scratch an empty storage, for about as much as is stored without the bodies
-     * @param consensus its rules for headers; whether headers are proven otherwise is not looked at
+     * @param consensus its rules for headers; whether headers are proven otherwise is not checked
      * @throws StorageException if the storage is another network's, or has no head
      */
     public ChainAudit(
@@ -96,9 +96,9 @@ public final class ChainAudit {
     }
 
     /**
-     * Puts the scratch chain where blocks can be applied from.
+     * Moves the scratch chain to the block at which the replay starts.
      *
-     * @return the height of that block; empty if no state root is known yet that the accounts could be held against
+     * @return the height of that block; empty if no state root is known yet that the accounts could be checked against
      */
     public OptionalLong begin() {
         if (baseHeight == 0) {
@@ -179,7 +179,7 @@ public final class ChainAudit {
         progress.at("blocks", block.height(), head.height());
     }
 
-    /** What can be said of a block without the accounts before it. */
+    /** Runs the checks of a block that need no accounts. */
     private void look(Block block) {
         if (!(replayed.prepare(block) instanceof PreparedBlock.Sound)) {
             throw new StorageException("the body of block " + block.height() + " (" + block.hash()
@@ -205,7 +205,7 @@ public final class ChainAudit {
         return undo == null ? Set.of() : new HashSet<>(Records.decodeUndo(undo));
     }
 
-    /** Holds the tables against those that the blocks led to. Returns how many accounts there are. */
+    /** Compares the stored tables with the replayed ones. Returns how many accounts there are. */
     public long compare() {
         if (!replayed.head().hash().equals(head.hash())) {
             throw new StorageException("the canonical chain ends in "
@@ -219,7 +219,7 @@ public final class ChainAudit {
         return accounts;
     }
 
-    /** Rows above the head mean nothing: an import that was prepared and given up left them. */
+    /** Ignores rows above the head, which an aborted import may have left. */
     private void requireCanonical() {
         String table = "the canonical index";
         byte[] end = Records.height(head.height() + 1);
@@ -227,7 +227,7 @@ public final class ChainAudit {
         requireAll(audited, scratch, Column.CANONICAL, end, table, "is unexpected");
     }
 
-    /** The roots of all buckets but those that changed since they were computed, which are computed anew anyway. */
+    /** The roots of all buckets but those that changed since they were computed, which are computed again anyway. */
     private void requireBucketRoots() {
         BucketTable.Stored stored = BucketTable.load(audited);
         BitSet settled = new BitSet(BucketRoots.BUCKETS);
@@ -241,7 +241,7 @@ public final class ChainAudit {
         });
     }
 
-    /** The root behind the last checkpoint may be missing: it is computed in the background, or when the node starts. */
+    /** The root after the last checkpoint may be missing: it is computed in the background, or when the node starts. */
     private void requireStateRoots() {
         byte[] last = audited.get(
                 Column.CANONICAL, Records.height(head.height() - head.height() % genesis.checkpointInterval()));
@@ -260,7 +260,7 @@ public final class ChainAudit {
         return requireAll(audited, scratch, column, null, table, "is unexpected");
     }
 
-    /** Requires that every entry of one table, up to a key, stands in the other; returns how many there are. */
+    /** Requires that every entry of one table, up to a key, is in the other; returns how many there are. */
     private long requireAll(
             StorageReader from,
             StorageReader in,

@@ -7,7 +7,7 @@ import dev.rensa.protocol.work.Work;
 /**
  * The tip of a chain of headers.
  *
- * @param work cumulative work up to and with this block
+ * @param work cumulative work up to and including this block
  */
 public record ChainHead(BlockHash hash, BlockHeader header, Work work) {
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Queries that read more than one block. Thread-safe. */
 final class ChainReader {
-    /** Branches that part further below the head than this are history. */
+    /** Branches that fork further below the head than this are not listed. */
     private static final int TIP_WINDOW = 1_000;
 
     private static final int MAX_TIPS = 100;
@@ -39,7 +39,7 @@ final class ChainReader {
         HeaderRecord last = start;
         while (found.size() < limit) {
             HeaderRecord next = canonicalAt(last.height() + 1);
-            // A reorganisation meanwhile must not tear the answer: each header is the parent of the next.
+            // Keep the result consistent during a reorganisation: each header is the parent of the next.
             if (next == null || !next.parent().equals(last.hash())) {
                 break;
             }
@@ -80,7 +80,7 @@ final class ChainReader {
 
     /** Height of the last canonical block on a branch; −1 if it is below the lowest height asked for. */
     private long forkHeight(HeaderRecord tip, long lowest) {
-        // While bodies lag far behind the headers, the best branch parts where they end: no need to walk there.
+        // While bodies lag far behind the headers, the best branch forks where they end: no need to walk there.
         HeaderRecord block = bestBranch.tip().hash().equals(tip.hash()) ? headOrTip(tip) : tip;
         while (block.height() >= Math.max(lowest, 0)) {
             if (ledger.isCanonical(block)) {

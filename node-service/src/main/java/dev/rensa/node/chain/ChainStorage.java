@@ -8,13 +8,13 @@ import java.util.function.Function;
  */
 public interface ChainStorage extends StorageReader, AutoCloseable {
 
-    /** Stores all changes or none: whoever reads, also after a kill, sees the state before or the state after. */
+    /** Stores all changes atomically. A reader sees the state either before or after them, even after a crash. */
     void commit(StorageBatch batch);
 
-    /** Returns once everything committed before outlasts a loss of power too, if the storage was opened to care. */
+    /** Returns once everything committed before outlasts a power loss too, if the storage was opened with syncing. */
     void sync();
 
-    /** Reads several values from one and the same state, however much is committed meanwhile. */
+    /** Reads several values from the same state, however much is committed meanwhile. */
     <T> T read(Function<StorageReader, T> reading);
 
     /** The present state, to be read later and elsewhere. It belongs to the caller, who must close it. */

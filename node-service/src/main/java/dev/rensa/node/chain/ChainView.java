@@ -17,10 +17,12 @@ public interface ChainView {
     /** Block 0's hash, which identifies the network. */
     BlockHash networkHash();
 
-    /** Tip of the canonical chain: the most work among the branches whose bodies are here and valid. */
+    /** Tip of the canonical chain: the most work among the branches whose bodies are stored and valid. */
     ChainHead head();
 
-    /** Tip of the branch with the most work among all valid headers; ahead of {@link #head} while bodies are missing. */
+    /**
+     * Tip of the branch with the most work among all valid headers; ahead of {@link #head} while bodies are missing.
+     */
     ChainHead bestHeader();
 
     Optional<BlockEntry> find(BlockHash hash);
@@ -28,37 +30,40 @@ public interface ChainView {
     /** Hash of the canonical block at a height. */
     Optional<BlockHash> canonicalHash(long height);
 
-    /** A block whose body is here, on whatever branch. */
+    /** A block whose body is stored, on whatever branch. */
     Optional<Block> block(BlockHash hash);
 
     /** A body as it is stored, a u31 count and the transactions; not to be changed. */
     Optional<byte[]> storedBody(BlockHash hash);
 
-    /** Where a transaction stands on the canonical chain. */
+    /** The position of a transaction on the canonical chain. */
     Optional<TransactionPosition> position(TransactionId id);
 
     /** State of an account at the head; {@link Account#EMPTY} for one never seen. */
     Account account(PublicKey key);
 
-    /** An account and the head that it was read at, from one and the same state. */
+    /** An account and the head that it was read at, from the same state. */
     AccountAtHead accountAtHead(PublicKey key);
 
-    /** The block at a height on the branch of the best header, whether its body is here or not. */
+    /** The block at a height on the branch of the best header, whether its body is stored or not. */
     Optional<BlockEntry> bestAt(long height);
 
-    /** Of blocks up to this height, other than block 0, there are headers only: this node took over the accounts there. */
+    /** The height of the imported snapshot. Blocks up to it, except block 0, have only headers. */
     long baseHeight();
 
-    /** Whether accounts are being taken over: until that is done, those that are read are of no block. */
+    /** Whether a snapshot is being imported. Until it is done, the accounts match no block. */
     boolean isImporting();
 
     /**
-     * Whether a branch with more work than the head's was refused because it parts below the base: then the accounts that
-     * were taken over may be those of nobody else.
+     * Whether a branch with more work than the head's was refused because it forks below the base. The imported
+     * accounts may then differ from those of all other nodes.
      */
     boolean isBaseDoubted();
 
-    /** States behind checkpoints that canonical headers commit to, the newest first; at most two, none right after a start. */
+    /**
+     * States after checkpoints that canonical headers commit to, the newest first; at most two, none right after a
+     * start.
+     */
     List<CommittedState> committedStates();
 
     /**
@@ -67,7 +72,7 @@ public interface ChainView {
      */
     List<BlockHash> locator();
 
-    /** Canonical headers behind the first hash of the locator that is canonical here; at most {@code limit}. */
+    /** Canonical headers after the first hash of the locator that is canonical here; at most {@code limit}. */
     List<BlockHeader> headersAfter(List<BlockHash> locator, int limit);
 
     /** Where bodies are missing on the best header's branch. */
@@ -87,7 +92,7 @@ public interface ChainView {
     /**
      * Where bodies are missing on the best header's branch.
      *
-     * @param first every block of the branch below this height has its body here
+     * @param first every block of the branch below this height has a stored body
      * @param last height of the best header; below {@code first} when nothing is missing
      * @param branch changes whenever the best header moves to a branch that does not contain the one before
      */

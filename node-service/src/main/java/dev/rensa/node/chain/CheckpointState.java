@@ -22,7 +22,9 @@ public final class CheckpointState {
     /** Large buckets whose parts are remembered: 64 bytes for each 16,384 accounts. */
     private static final int MAX_LARGE = 1_024;
 
-    /** Accounts that are shown to prove an absence: 1.5 MiB of text. More take somebody who fills that bucket. */
+    /**
+     * Maximum number of accounts in a proof of absence: 1.5 MiB of text. Only a deliberately filled bucket has more.
+     */
     public static final int MAX_SHOWN = StateBucket.PART_ACCOUNTS;
 
     private final BlockHash block;
@@ -30,17 +32,17 @@ public final class CheckpointState {
     private final BucketRoots roots;
     private final StorageSnapshot accounts;
 
-    /** Large buckets that were asked for, so that who asks for one part after another costs one walk. Guarded by itself. */
+    /** Caches the parts of large buckets, so that requesting them one by one costs one scan. Guarded by itself. */
     private final Map<Integer, BucketParts> large = new LinkedHashMap<>();
 
-    /** Buckets that were found to be large, so that nobody looks again. Guarded by {@link #large}. */
+    /** Buckets that were found to be large, so that they are not read again. Guarded by {@link #large}. */
     private final BitSet foundLarge = new BitSet();
 
-    /** Those who read right now, and the node itself while it keeps the state. Guarded by this. */
+    /** The number of current readers, plus the node itself while it keeps the state. Guarded by this. */
     private int users = 1;
 
     /**
-     * What is said of an account.
+     * The result of a proof request.
      *
      * @param inBucket accounts in its bucket
      * @param proof empty if there is no such account and its bucket has more than {@link #MAX_SHOWN}
@@ -67,8 +69,8 @@ public final class CheckpointState {
     }
 
     /**
-     * Whole buckets in ascending order, as many of the wanted ones as fit, but at least one; those before the first that
-     * comes in parts, so none if that is the first.
+     * Returns as many of the requested buckets as fit, in ascending order, and at least one. It stops before a bucket
+     * that is sent in parts, so the list is empty if that is the first.
      *
      * @param first the first wanted bucket
      * @param end the first bucket not wanted any more
@@ -119,7 +121,7 @@ public final class CheckpointState {
         return whole;
     }
 
-    /** One walk at a time: whoever asks for the same bucket meanwhile waits for its end. */
+    /** Runs one scan at a time. Concurrent callers for the same bucket wait for it. */
     private BucketParts parts(StorageReader reader, int bucket) {
         synchronized (large) {
             BucketParts known = large.get(bucket);
@@ -186,7 +188,7 @@ public final class CheckpointState {
         }
     }
 
-    /** The node keeps it no longer; the last reader lets the state go. */
+    /** Releases the node's reference. The last reader closes the state. */
     void retire() {
         leave();
     }

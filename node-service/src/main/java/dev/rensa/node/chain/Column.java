@@ -4,7 +4,7 @@ package dev.rensa.node.chain;
 public enum Column {
     /** Block hash → header, cumulative work, state. */
     HEADERS("headers"),
-    /** Parent hash ‖ child hash → nothing. Lets a judgement travel to a block's descendants. */
+    /** Parent hash ‖ child hash → nothing. Used to propagate a state to a block's descendants. */
     CHILDREN("children"),
     /** Height → block hash on the branch of the best header. */
     BEST_HEADERS("best-headers"),
@@ -18,11 +18,11 @@ public enum Column {
     POSITIONS("positions"),
     /** Public key → balance and next nonce at the head. */
     ACCOUNTS("accounts"),
-    /** Canonical block hash → the accounts it changed, as they stood before it. */
+    /** Canonical block hash → the accounts it changed, before it. */
     UNDO("undo"),
     /** Bucket → Merkle root over its accounts; an empty value marks one that changed since. */
     BUCKETS("buckets"),
-    /** Hash of a block at a multiple of the checkpoint interval → root over all accounts behind it. */
+    /** Hash of a block at a multiple of the checkpoint interval → root over all accounts after it. */
     STATE_ROOTS("state-roots"),
     /** Hash of an invalid block → the rule it breaks. */
     REJECTIONS("rejections"),

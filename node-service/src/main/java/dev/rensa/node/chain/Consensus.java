@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of headers that depend on how a network agrees: by proof of work, or by the votes of validators. All other rules
- * are the same for every network. {@link #admit} and {@link #admitted} belong to the writer thread.
+ * The rules of headers that depend on how a network agrees: by proof of work, or by the votes of validators. All other
+ * rules are the same for every network. {@link #admit} and {@link #admitted} belong to the writer thread.
  */
 public interface Consensus {
 
@@ -23,14 +23,14 @@ public interface Consensus {
     /** R-H9: what the header proves by itself. */
     Optional<Rejection> checkProof(BlockHeader header, BlockHash hash);
 
-    /** R-H4: the field for the state root at a height that is no checkpoint. */
+    /** R-H4: the field for the state root at a height that is not a checkpoint. */
     Optional<Rejection> checkWithoutStateRoot(BlockHeader header);
 
     /** R-H6: the block's time against the local clock. */
     Optional<Rejection> checkClock(BlockHeader header, long nowMillis);
 
     /**
-     * Judges new headers, each the child of the one before, which keep all other rules.
+     * Validates new headers, each the child of the one before, which keep all other rules.
      *
      * @param batch stored with the headers if they are accepted
      */

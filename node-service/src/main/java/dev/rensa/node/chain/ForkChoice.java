@@ -19,16 +19,18 @@ import java.util.Set;
  * the writer thread.
  */
 final class ForkChoice {
-    /** Blocks on refused branches that are remembered; one that is forgotten is judged again, to the same end. */
+    /**
+     * Blocks on refused branches that are remembered; one that is forgotten is validated again, with the same result.
+     */
     private static final int MAX_REFUSED = 4_096;
 
-    /** Blocks of today's work by which a branch may be behind our head for its headers to be stored. */
+    /** Blocks of current work by which a branch may be behind our head for its headers to be stored. */
     static final int LOW_WORK_BLOCKS = 144;
 
     /** Further than this behind the best header, not every move of the head waits for the disk. */
     private static final int FAR_BLOCKS = 64;
 
-    /** What a loss of power may take while catching up: a second or two of work. */
+    /** What a power loss may take while catching up: a second or two of work. */
     private static final int MAX_UNSYNCED_BLOCKS = 1_024;
 
     private static final long MAX_UNSYNCED_BYTES = 16L << 20;
@@ -41,16 +43,16 @@ final class ForkChoice {
     private final StateImport imports;
     private final int maxReorganisationDepth;
 
-    /** Blocks that lie on a branch which parts from the canonical chain too deep; oldest first. */
+    /** Blocks that lie on a branch which forks from the canonical chain too deep; oldest first. */
     private final Set<BlockHash> refused = new LinkedHashSet<>();
 
-    /** Most work of a branch that was refused because it parts below the base. */
+    /** The highest work of a branch that was refused because it forks below the base. */
     private volatile Work mostRefusedBelowBase = Work.ZERO;
 
     private long unsyncedBlocks;
     private long unsyncedBytes;
 
-    /** Best block whose whole branch is here: where the head should be. */
+    /** Best block whose whole branch is stored: where the head should be. */
     private HeaderRecord bestComplete;
 
     /** Whether the head stopped below a block whose state root is still being computed. */
@@ -78,7 +80,7 @@ final class ForkChoice {
     /** How the head moved, and whether a better branch was refused on the way. */
     record Outcome(List<ChainChange> changes, Optional<Rejection> refusal) {}
 
-    /** Looks at a new valid header: it may be the tip of a better branch. */
+    /** Considers a new valid header: it may be the tip of a better branch. */
     Optional<Rejection> offerHeader(HeaderRecord record) {
         HeaderRecord best = bestBranch.tip();
         if (!record.isBetterThan(best)) {
@@ -91,7 +93,7 @@ final class ForkChoice {
         return Optional.empty();
     }
 
-    /** Looks at a block that has become complete. */
+    /** Considers a block that has become complete. */
     void offerComplete(HeaderRecord record) {
         if (record.isBetterThan(bestComplete)) {
             bestComplete = record;
@@ -99,8 +101,8 @@ final class ForkChoice {
     }
 
     /**
-     * Whether a header is worth its room on disk: a branch must come near the work of our head before its headers are
-     * stored. What is valid here counts, not what headers promise, else who keeps bodies back could keep others out.
+     * Whether a header's branch is close enough to the head's work to be stored. The comparison uses the head and not
+     * the best header. Otherwise a miner that withholds bodies could keep other headers out.
      */
     boolean isWorthStoring(HeaderRecord record) {
         Work head = ledger.head().work();
@@ -112,7 +114,7 @@ final class ForkChoice {
                 >= 0;
     }
 
-    /** Whether what builds on this block parts from the canonical chain deeper than this node reorganises. */
+    /** Whether what builds on this block forks from the canonical chain deeper than this node reorganises. */
     boolean isTooDeep(HeaderRecord fork) {
         return fork.height() < ledger.lowestReachable();
     }
@@ -154,8 +156,8 @@ final class ForkChoice {
     }
 
     /**
-     * Near the best header every move outlasts a loss of power. Far behind it, what a loss of power takes is fetched again
-     * anyway, so the disk is waited for now and then.
+     * Near the best header, every move of the head is synced. Far behind it, the disk is synced only occasionally,
+     * because lost blocks can be fetched again.
      */
     private void sync(List<ChainChange> changes) {
         for (ChainChange change : changes) {
@@ -202,19 +204,19 @@ final class ForkChoice {
         }
     }
 
-    /** The head was put elsewhere. */
+    /** Called after the head was set directly. */
     void restart() {
         chooseAgain();
     }
 
-    /** Whether the head is on its way and stopped until a state root is computed: then {@link #advance} goes on. */
+    /** Whether the head is on its way and stopped until a state root is computed: then {@link #advance} continues. */
     boolean waitsForRoot() {
         return waitsForRoot;
     }
 
     /**
-     * Takes the head back to the last checkpoint height if a kill kept the root behind it from being stored, so that it is
-     * computed from the accounts as they stood there. {@link #advance} leads to where the head was.
+     * Moves the head back to the last checkpoint if a crash prevented its state root from being stored. The root is
+     * then computed from the accounts at that block. {@link #advance} returns to the previous head.
      */
     void returnToMissingRoot() {
         while (ledger.lacksStateRoot() && !ledger.isAtCheckpoint()) {
@@ -229,7 +231,9 @@ final class ForkChoice {
         recorder.disconnected(block, ledger.head());
     }
 
-    /** Marks a block and its descendants as invalid, and chooses among what is left. The head moves at the next advance. */
+    /**
+     * Marks a block and its descendants as invalid, and chooses among what is left. The head moves at the next advance.
+     */
     void invalidate(HeaderRecord record, Rejection why) {
         HeaderUpdate update = headers.invalidate(record);
         update.batch().put(Column.REJECTIONS, record.hash().toBytes(), Records.encode(why));
@@ -245,7 +249,7 @@ final class ForkChoice {
                 : Records.decodeRejection(stored);
     }
 
-    /** Finds best header and best complete block among the tips, when the ones before are out of the question. */
+    /** Finds best header and best complete block among the tips, when the previous ones no longer qualify. */
     private void chooseAgain() {
         HeaderRecord canonical = headers.require(ledger.head().hash());
         while (canonical.isInvalid()) {
@@ -271,8 +275,8 @@ final class ForkChoice {
     }
 
     /**
-     * Whether the branch parts from the canonical chain within the depth that this node reorganises. What was refused
-     * once is refused at once, and the best branch, which may be far ahead, is not walked: its heights are indexed.
+     * Whether the branch forks from the canonical chain within the depth that this node reorganises. Refused branches
+     * are cached, and the best branch, which may be far ahead, is not walked: its heights are indexed.
      */
     private boolean isAdmissible(HeaderRecord record) {
         long lowest = ledger.lowestReachable();
@@ -303,7 +307,7 @@ final class ForkChoice {
                 "the block's branch is more than " + LOW_WORK_BLOCKS + " blocks of work behind this node's head");
     }
 
-    /** Refuses the tip of a branch with more work than the head's, which parts too deep. */
+    /** Refuses the tip of a branch with more work than the head's, which forks too deep. */
     Rejection refuse(HeaderRecord tip) {
         if (isLimitedByBase() && tip.work().compareTo(mostRefusedBelowBase) > 0) {
             mostRefusedBelowBase = tip.work();
@@ -311,7 +315,9 @@ final class ForkChoice {
         return tooDeep();
     }
 
-    /** Whether a branch that was refused because it parts below the base has more work than the head's. From any thread. */
+    /**
+     * Whether a branch that was refused because it forks below the base has more work than the head's. From any thread.
+     */
     boolean isBaseDoubted() {
         return mostRefusedBelowBase.compareTo(ledger.head().work()) > 0;
     }

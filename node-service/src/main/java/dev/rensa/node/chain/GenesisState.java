@@ -28,8 +28,8 @@ final class GenesisState {
     static void ensure(Genesis genesis, Block block0, ChainStorage storage) {
         byte[] stored = storage.get(Column.META, NETWORK_KEY);
         if (stored == null) {
-            // The network's name comes last: after a kill before it, everything is written again, to the same values.
-            // Those of another genesis would be mixed with them, so whose allocations they are is written first.
+            // The network hash is written last, so after a crash the same values are written again. A marker of the
+            // genesis is written first, so that allocations of different networks cannot be mixed.
             begin(block0.hash(), storage);
             writeAllocations(genesis.allocations(), storage);
             storage.commit(block0Batch(block0));

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Walks the header tree and checks each header's hash, parent, work and state. */
 final class HeaderAudit {
-    /** Later than any block: when a stored block came, it was not from the future. */
+    /** Later than any block. Stored blocks passed the clock check when they arrived. */
     static final long END_OF_TIME_MILLIS = Long.MAX_VALUE / 2;
 
     private final StorageReader storage;
@@ -25,7 +25,7 @@ final class HeaderAudit {
     /**
      * Prepares the walk.
      *
-     * @param headHeight height up to which canonical rows mean something, and bodies are looked at otherwise
+     * @param headHeight height up to which canonical rows mean something, and bodies are checked otherwise
      * @param expected about how many headers there are
      */
     HeaderAudit(
@@ -121,7 +121,7 @@ final class HeaderAudit {
         return record;
     }
 
-    /** Bodies of the canonical chain are looked at when it is replayed. */
+    /** Bodies of the canonical chain are checked when it is replayed. */
     private void checkBody(HeaderRecord record) {
         if (!record.hasBody() || isCanonical(record)) {
             return;

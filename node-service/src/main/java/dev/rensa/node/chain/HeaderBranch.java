@@ -24,12 +24,12 @@ public final class HeaderBranch {
         this.milestones = milestones;
     }
 
-    /** A branch that parts from the header tree behind a block. */
+    /** A branch that forks from the header tree after a block. */
     static HeaderBranch at(HeaderRecord fork) {
         return new HeaderBranch(fork, List.of(), List.of());
     }
 
-    /** Whether headers go on where it ends, as far as the first one says. */
+    /** Whether headers continue where it ends, as far as the first one says. */
     public boolean isFollowedBy(List<BlockHeader> headers) {
         return headers.isEmpty() || headers.getFirst().parent().equals(tip());
     }
@@ -48,7 +48,7 @@ public final class HeaderBranch {
         return fork;
     }
 
-    /** The last headers, as many as judging the next one asks for. */
+    /** The last headers, as many as validating the next one asks for. */
     List<HeaderRecord> recent() {
         return recent;
     }
@@ -71,7 +71,7 @@ public final class HeaderBranch {
         return top().work();
     }
 
-    /** The last header of each list that it grew by: whoever sends it again must pass here. */
+    /** The last header of each added list. The second download must contain these headers. */
     public List<BlockHash> milestones() {
         return milestones;
     }

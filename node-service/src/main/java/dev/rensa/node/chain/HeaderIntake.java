@@ -33,7 +33,7 @@ final class HeaderIntake {
     }
 
     /**
-     * Judges headers and stores them.
+     * Validates headers and stores them.
      *
      * @param proven whether it was seen before that they lead to enough work
      */
@@ -61,7 +61,7 @@ final class HeaderIntake {
                 .orElseGet(() -> new HeaderOutcome.Accepted(added.size(), last.entry()));
     }
 
-    /** Judges what follows a branch that is not stored, and stores nothing. */
+    /** Validates what follows a branch that is not stored, and stores nothing. */
     HeaderOutcome extend(HeaderBranch branch, List<BlockHeader> offered, long nowMillis) {
         if (!branch.isFollowedBy(offered)) {
             return new HeaderOutcome.Rejected(
@@ -72,18 +72,18 @@ final class HeaderIntake {
         }
         branch.recent().forEach(update::foresee);
         Optional<HeaderOutcome> refused = judgeAll(offered, nowMillis);
-        // Some may have been stored meanwhile, given by somebody else.
+        // Some may have arrived from another peer and been stored meanwhile.
         if (refused.isPresent() || added.isEmpty() || added.size() < offered.size()) {
             return refused.orElseGet(() -> new HeaderOutcome.Accepted(0, last.entry()));
         }
         return judgeWork(branch, offered).orElseGet(() -> new HeaderOutcome.Proven(branch.extendedBy(added)));
     }
 
-    /** Says what speaks against storing the headers, as far as their work is concerned. */
+    /** Checks whether the work of the headers permits storing them. */
     private Optional<HeaderOutcome> judgeWork(HeaderBranch below, List<BlockHeader> offered) {
         HeaderRecord tip = added.getLast();
         if (forkChoice.isTooDeep(below.forkRecord())) {
-            // Refused before it is stored; but that it is refused is worth an alert only if it has more work.
+            // The branch is refused before it is stored. That raises an alert only if it has more work.
             return Optional.of(
                     forkChoice.isBetterThanHead(tip)
                             ? rejected(offered, forkChoice.refuse(tip))
@@ -94,7 +94,7 @@ final class HeaderIntake {
                 : Optional.of(new HeaderOutcome.Unproven(below.extendedBy(added)));
     }
 
-    /** Says that the last header that was added is refused. */
+    /** Rejects the last added header. */
     private HeaderOutcome rejected(List<BlockHeader> offered, Rejection why) {
         return new HeaderOutcome.Rejected(offered.indexOf(added.getLast().header()), why);
     }

@@ -21,7 +21,7 @@ public sealed interface HeaderOutcome {
     record Unproven(HeaderBranch branch) implements HeaderOutcome {}
 
     /**
-     * What was unproven shows enough work now. Nothing is stored: it has to be offered again, from its fork on.
+     * The unproven branch has enough work now. Nothing is stored: it has to be offered again, from its fork on.
      *
      * @param branch the whole branch
      */

@@ -56,7 +56,7 @@ record HeaderRecord(BlockEntry entry, long anchorTimestampMillis, boolean comple
         return entry.state() == BlockState.BODY_STORED || entry.state() == BlockState.CONNECTED;
     }
 
-    /** Design §3, fork choice: more work wins; at equal work the lower hash, so that all who know the same blocks agree. */
+    /** Fork choice: more work wins; at equal work the lower hash, so that all nodes with the same blocks agree. */
     boolean isBetterThan(BlockHash otherHash, Work otherWork) {
         int order = work().compareTo(otherWork);
         return order > 0 || (order == 0 && hash().compareTo(otherHash) < 0);

@@ -24,7 +24,7 @@ final class HeaderRules {
     }
 
     /**
-     * Judges a header.
+     * Validates a header.
      *
      * @param ancestors finds a header of the tree; asked for the last eleven
      */
@@ -53,14 +53,14 @@ final class HeaderRules {
         if (unproven.isPresent()) {
             return unproven;
         }
-        // R-H8: there is somebody to reward; the zero key is block 0's alone.
+        // R-H8: the block has a miner. Only block 0 has the zero key.
         if (header.miner().isZero()) {
             return rejected(RejectionReason.INVALID_MINER, "the miner is the zero key");
         }
         return checkStateRootForm(header).or(() -> checkTime(header, parent, nowMillis, ancestors));
     }
 
-    /** R-H4: checkpoints bear a state root. Whether it is right shows when the block is connected. */
+    /** R-H4: checkpoints carry a state root. Whether it is right shows when the block is connected. */
     private Optional<Rejection> checkStateRootForm(BlockHeader header) {
         if (!genesis.isCheckpoint(header.height())) {
             return consensus.checkWithoutStateRoot(header);
@@ -90,10 +90,7 @@ final class HeaderRules {
         return consensus.requiredTarget(parent.entry(), parent.anchorTimestampMillis());
     }
 
-    /**
-     * Median time of a block and its ten ancestors, of fewer near block 0; of an even number the later of the two in the
-     * middle.
-     */
+    /** The median time of a block and up to ten ancestors. For an even count, the later of the two middle values. */
     static long medianTimestampMillis(HeaderRecord tip, Function<BlockHash, HeaderRecord> ancestors) {
         int count = (int) Math.min(MEDIAN_BLOCKS, tip.height() + 1);
         long[] timestamps = new long[count];
@@ -107,7 +104,7 @@ final class HeaderRules {
         return timestamps[count / 2];
     }
 
-    /** R-H5: the earliest time that the block after {@code parent} may bear. */
+    /** R-H5: the earliest time that the block after {@code parent} may carry. */
     static long earliestMillis(HeaderRecord parent, Function<BlockHash, HeaderRecord> ancestors) {
         return medianTimestampMillis(parent, ancestors) + 1;
     }

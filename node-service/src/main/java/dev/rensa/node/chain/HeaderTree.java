@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * All known headers, with links to their parents and children. They are in the storage; memory holds a bounded number
  * of recent ones and the tips.
  *
- * <p>Owned by the writer thread, but for {@link #peek} and {@link #tipHashes}.
+ * <p>Owned by the writer thread, except for {@link #peek} and {@link #tipHashes}.
  */
 final class HeaderTree {
     /** 8,192 headers, about 4 MB: a batch of headers and the last hours' blocks. */
@@ -160,7 +160,7 @@ final class HeaderTree {
         }
     }
 
-    /** The first key behind all keys that begin with this hash; null behind the last possible one. */
+    /** The first key after all keys that begin with this hash; null after the last possible one. */
     private static byte @Nullable [] after(BlockHash prefix) {
         byte[] bytes = prefix.toBytes();
         for (int i = bytes.length - 1; i >= 0; i--) {

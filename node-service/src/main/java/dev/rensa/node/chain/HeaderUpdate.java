@@ -30,7 +30,7 @@ final class HeaderUpdate {
         return record == null ? tree.require(hash) : record;
     }
 
-    /** Adds a header that is new; its parent is no tip any more. */
+    /** Adds a header that is new; its parent is not a tip any more. */
     void add(HeaderRecord record) {
         replace(record);
         batch.put(Column.CHILDREN, Records.child(record.parent(), record.hash()), Records.PRESENT);
@@ -38,7 +38,7 @@ final class HeaderUpdate {
         addTip(record.hash());
     }
 
-    /** Makes a header known that is not stored. An update that knows such must not be committed. */
+    /** Makes a header readable without storing it. The update must not be committed afterwards. */
     void foresee(HeaderRecord record) {
         staged.put(record.hash(), record);
     }
@@ -63,7 +63,7 @@ final class HeaderUpdate {
         return staged.isEmpty();
     }
 
-    /** For what must be stored together with the headers. */
+    /** The batch for data that must be stored together with the headers. */
     StorageBatch batch() {
         return batch;
     }

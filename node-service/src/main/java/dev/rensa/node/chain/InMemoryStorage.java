@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage that lives as long as the object: for simulations and tests. It outlasts the chain that is opened on it, so a
- * simulated node can be killed and started again.
+ * A storage that lives as long as the object: for simulations and tests. It outlasts the chain that is opened on it, so
+ * a simulated node can be killed and started again.
  */
 public final class InMemoryStorage implements ChainStorage {
     /** Guarded by {@link #lock}. */
@@ -139,7 +139,7 @@ public final class InMemoryStorage implements ChainStorage {
         }
     }
 
-    /** Tables that nobody changes any more. */
+    /** Immutable tables. */
     private record Copy(Map<Column, NavigableMap<byte[], byte[]>> frozen) implements StorageSnapshot {
         @Override
         public byte @Nullable [] get(Column column, byte[] key) {

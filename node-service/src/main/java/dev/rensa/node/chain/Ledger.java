@@ -33,7 +33,7 @@ final class Ledger {
     /** Lowest height whose block can still be undone. */
     static final byte[] UNDO_KEY = {'u', 'n', 'd', 'o'};
 
-    /** Undo records dropped with one block: more than one comes, so that a lowered limit is caught up with. */
+    /** Undo records deleted per block. It is more than one, so that a lowered limit takes effect over time. */
     private static final int DROPPED_A_BLOCK = 4;
 
     private final Genesis genesis;
@@ -80,7 +80,7 @@ final class Ledger {
         return head;
     }
 
-    /** Height of the lowest block that can be the head again: what lies deeper is kept by no undo record. */
+    /** Height of the lowest block that can be the head again. There are no undo records below it. */
     long lowestReachable() {
         return Math.max(undoFrom - 1, head.height() - maxReorganisationDepth);
     }
@@ -95,7 +95,7 @@ final class Ledger {
         return height > head.height() ? null : canonicalHash(storage, height);
     }
 
-    /** Below it there are headers only, and nothing is ever taken back: 0, or where imported accounts stood. */
+    /** The height of the imported snapshot, or 0. Blocks below it have only headers and are never undone. */
     long baseHeight() {
         return baseHeight;
     }
@@ -165,8 +165,8 @@ final class Ledger {
     }
 
     /**
-     * The state root that the block on top of the head must bear: 32 zero bytes if it is no checkpoint. Empty while it is
-     * being computed.
+     * The state root that the block on top of the head must carry: 32 zero bytes if it is not a checkpoint. Empty while
+     * it is being computed.
      */
     Optional<Hash> nextStateRoot() {
         long height = head.height() + 1;
@@ -175,7 +175,7 @@ final class Ledger {
                 : Optional.of(Hash.ZERO);
     }
 
-    /** Whether a kill has kept the root behind the last checkpoint height from being stored. */
+    /** Whether a crash prevented the state root of the last checkpoint from being stored. */
     boolean lacksStateRoot() {
         return storedRoot(head.height() - head.height() % genesis.checkpointInterval())
                 .isEmpty();
@@ -185,7 +185,7 @@ final class Ledger {
         return head.height() % genesis.checkpointInterval() == 0;
     }
 
-    /** Makes states readable again that were kept before the process was started anew. */
+    /** Rebuilds the checkpoint states after a restart. */
     void restoreStates() {
         roots.restore(head.height(), genesis.checkpointInterval(), undoFrom - 1);
     }
@@ -213,7 +213,7 @@ final class Ledger {
 
     /** Applies a block on top of the head, or says which rule it breaks and changes nothing. */
     Optional<Rejection> connect(HeaderRecord record, Block block) {
-        // R-H4: the state root commits to the accounts as they stood one interval earlier.
+        // R-H4: the state root commits to the accounts one interval earlier.
         Optional<Rejection> wrongRoot = checkStateRoot(block);
         if (wrongRoot.isPresent()) {
             return wrongRoot;
@@ -261,9 +261,9 @@ final class Ledger {
         });
     }
 
-    /** What no reorganisation will ask for any more goes, a few records a block, so that the store keeps a bounded number. */
+    /** Deletes a few undo records per block that no reorganisation can need, which limits their number. */
     private long dropOldUndo(long newHeight, StorageBatch batch) {
-        // Down to the last checkpoint a kill may send the head back, whatever the limit is.
+        // After a crash the head may return to the last checkpoint, regardless of the limit.
         long needed = Math.max(maxReorganisationDepth, genesis.checkpointInterval());
         long wanted = Math.max(1, newHeight - needed + 1);
         long kept = undoFrom;
@@ -279,7 +279,7 @@ final class Ledger {
         return kept;
     }
 
-    /** Takes the head's block back. */
+    /** Undoes the head block. */
     void disconnect(Block block) {
         BlockHash hash = head.hash();
         byte[] undo = storage.get(Column.UNDO, hash.toBytes());
@@ -319,7 +319,7 @@ final class Ledger {
         }
     }
 
-    /** The checkpoint one interval above needs the root over the accounts as they stand now. */
+    /** The checkpoint one interval above needs the root over the current accounts. */
     void requestStateRoot() {
         if (isAtCheckpoint()) {
             roots.request(head.hash(), head.height());

@@ -8,7 +8,7 @@ public sealed interface PreparedBlock {
 
     BlockHash hash();
 
-    /** The body keeps every rule that needs neither accounts nor cryptography. */
+    /** The body satisfies every rule that needs neither accounts nor cryptography. */
     record Sound(CheckedBlock checked) implements PreparedBlock {
         @Override
         public BlockHash hash() {
@@ -16,7 +16,10 @@ public sealed interface PreparedBlock {
         }
     }
 
-    /** The bytes are not the body that the header commits to. That says nothing of the block: others may have the right one. */
+    /**
+     * The bytes are not the body that the header commits to. That says nothing about the block: others may have the
+     * right one.
+     */
     record Mismatched(BlockHash hash, Rejection rejection) implements PreparedBlock {}
 
     /** The header commits to this body, and it breaks a rule: the block is invalid for ever. */

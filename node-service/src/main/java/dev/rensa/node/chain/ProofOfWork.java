@@ -26,8 +26,8 @@ public final class ProofOfWork implements Consensus {
      * {@inheritDoc}
      *
      * <p>ASERT's anchor is block 1 of the branch, its parent's time taken as one spacing before block 1's: the schedule
-     * starts with the first block that was mined, however long before that the genesis was written. Heights 0 and 1 have
-     * the initial target.
+     * starts with the first block that was mined, however long before that the genesis was written. Heights 0 and 1
+     * have the initial target.
      */
     @Override
     public CompactTarget requiredTarget(BlockEntry parent, long anchorTimestampMillis) {

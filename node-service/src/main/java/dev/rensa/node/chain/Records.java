@@ -20,13 +20,13 @@ import java.util.function.Supplier;
 
 /** Encodes and decodes stored values with the canonical codec. */
 final class Records {
-    /** The value of a key that says everything by being there. */
+    /** The value of a key whose presence is the only information. */
     static final byte[] PRESENT = new byte[0];
 
     /** Bytes of an account: u64 balance, u64 next nonce. */
     static final int ACCOUNT_BYTES = 16;
 
-    /** Most bytes of a rejection's sentence that are stored. */
+    /** Maximum number of bytes of a rejection's sentence that are stored. */
     private static final int MAX_DETAIL_BYTES = 512;
 
     private static final int HEADER_RECORD_BYTES = BlockHeader.BYTES + Work.LENGTH + 10;
@@ -34,7 +34,7 @@ final class Records {
 
     private Records() {}
 
-    /** An account as it stood before a block. */
+    /** An account before a block. */
     record Prior(PublicKey key, Account account) {}
 
     /** A place on the canonical chain; the block is the canonical one at that height. */
@@ -52,7 +52,7 @@ final class Records {
         return new byte[] {(byte) (bucket >>> 8), (byte) bucket};
     }
 
-    /** The first key behind an account's. */
+    /** The first key after an account's. */
     static byte[] behind(PublicKey account) {
         return Arrays.copyOf(account.toBytes(), PublicKey.LENGTH + 1);
     }

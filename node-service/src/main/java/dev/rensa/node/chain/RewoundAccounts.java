@@ -18,7 +18,7 @@ final class RewoundAccounts implements StorageSnapshot {
     private final StorageSnapshot snapshot;
     private final byte[] rows;
 
-    /** Takes the accounts that differ, by the bytes of their keys as unsigned numbers; one that is empty is not there. */
+    /** Takes the accounts that differ, sorted by their keys as unsigned bytes. An empty account counts as absent. */
     RewoundAccounts(StorageSnapshot snapshot, NavigableMap<byte[], byte[]> prior) {
         this.snapshot = snapshot;
         this.rows = new byte[prior.size() * ROW_BYTES];
@@ -62,7 +62,7 @@ final class RewoundAccounts implements StorageSnapshot {
         merge.showRows(null);
     }
 
-    /** Shows the snapshot's accounts and those of the rows, each key once. */
+    /** Visits the snapshot's accounts and those of the rows, each key once. */
     private final class Merge implements Inspector {
         private final int end;
         private final Inspector inspector;

@@ -32,7 +32,7 @@ public final class StateImport {
     /** Rows of the canonical chain that one step of {@link #prepare} writes. */
     private static final int HEIGHTS_A_STEP = 5_000;
 
-    /** Behind the key of any account. */
+    /** Greater than the key of any account. */
     private static final byte[] BEHIND_ALL = new byte[PublicKey.LENGTH + 1];
 
     static {
@@ -48,10 +48,10 @@ public final class StateImport {
     private volatile @Nullable BlockHash target;
     private long preparedHeight;
 
-    /** Which turn of the best branch the prepared rows are of. */
+    /** The turn of the best branch for which the rows were prepared. */
     private long preparedTurn;
 
-    /** Allocations of block 0 that are back. */
+    /** The number of genesis allocations restored so far. */
     private int putBack;
 
     StateImport(ChainStorage storage, HeaderTree headers, BestBranch bestBranch, WriteGuard guard) {
@@ -72,7 +72,7 @@ public final class StateImport {
         }
     }
 
-    /** What is stored of an import: whose accounts, and a bit for each bucket that is here. */
+    /** The stored progress of an import: the target block, and one bit for each stored bucket. */
     private record Progress(BlockHash block, BitSet done) {
 
         static Progress read(ByteReader reader) {
@@ -81,12 +81,12 @@ public final class StateImport {
         }
     }
 
-    /** Whether the stored accounts are those of no block. From any thread. */
+    /** Whether an import is in progress, so that the stored accounts match no block. From any thread. */
     public boolean isUnderWay() {
         return target != null;
     }
 
-    /** The block whose accounts are being taken over. */
+    /** The block whose accounts are being imported. */
     public Optional<BlockHash> target() {
         return Optional.ofNullable(target);
     }
@@ -96,7 +96,7 @@ public final class StateImport {
         return roots;
     }
 
-    /** Buckets that are here; a copy. */
+    /** Buckets that are stored; a copy. */
     public BitSet done() {
         return (BitSet) done.clone();
     }
@@ -105,7 +105,7 @@ public final class StateImport {
         return done.cardinality() == BucketRoots.BUCKETS;
     }
 
-    /** Begins, or goes over to another block: buckets that both have in common stay. */
+    /** Starts an import or switches to another block. Buckets that both states share are kept. */
     public void begin(BlockHash block, BucketRoots newRoots) {
         guard.writing(() -> {
             for (int bucket = done.nextSetBit(0); bucket >= 0; bucket = done.nextSetBit(bucket + 1)) {
@@ -146,7 +146,7 @@ public final class StateImport {
     }
 
     /**
-     * Stores a part of a bucket. The bucket is here with its last part; after a kill before that it begins anew.
+     * Stores a part of a bucket. The bucket is complete with its last part; after a crash before that it begins again.
      *
      * @param after the last key of the part before, null for the first part
      */
@@ -168,7 +168,10 @@ public final class StateImport {
         });
     }
 
-    /** Replaces the accounts of a range of keys by those given, which lie in it; it costs no more if many others are there. */
+    /**
+     * Replaces the accounts of a range of keys by those given, which lie in it; it costs no more if many others are
+     * there.
+     */
     private void stageAccounts(List<AccountState> accounts, byte[] from, byte @Nullable [] until, StorageBatch batch) {
         Set<PublicKey> kept = new HashSet<>();
         accounts.forEach(account -> kept.add(account.key()));
@@ -195,7 +198,7 @@ public final class StateImport {
     }
 
     /**
-     * Puts the accounts of block 0 back, some thousand at each call. Their roots were never touched.
+     * Puts the accounts of block 0 back, a few thousand at each call. Their roots were never touched.
      *
      * @return whether all are back, and the import is forgotten
      */
@@ -212,7 +215,7 @@ public final class StateImport {
         if (all) {
             batch.delete(Column.META, TARGET_KEY).delete(Column.META, ROOTS_KEY);
         } else {
-            // After a kill it is an import of which nothing is here.
+            // A crash from here on leaves an empty import.
             stageProgress(requireTarget(), new BitSet(), batch);
         }
         storage.commit(batch);
@@ -233,8 +236,8 @@ public final class StateImport {
     }
 
     /**
-     * Writes down which blocks lie below the new head, which must be on the best branch, some thousand at each call; nobody
-     * sees them before the head moves. If the best branch was left meanwhile, it begins anew.
+     * Writes the canonical index below the new head, a few thousand rows per call. The new head must be on the best
+     * branch. The rows are invisible until the head moves. The work restarts if the best branch changes.
      *
      * @return whether all are written
      */
@@ -261,7 +264,7 @@ public final class StateImport {
         });
     }
 
-    /** Adds to the update what makes the block the head. */
+    /** Adds the changes that make the block the head. */
     HeaderRecord stageInstall(HeaderUpdate update) {
         HeaderRecord base = headers.require(requireTarget()).with(BlockState.CONNECTED, true);
         update.replace(base);
@@ -280,7 +283,7 @@ public final class StateImport {
         return base;
     }
 
-    /** The accounts are those of the head. */
+    /** Called when the accounts match the head again. */
     void ended() {
         target = null;
         done.clear();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * snapshots, so it may run concurrently with the writer. Each instance is used once.
  */
 final class StateRewind {
-    /** Changes of accounts that are taken back at most: some 10 MB a state. A busier network has new states soon. */
+    /** Maximum number of account changes to undo: about 10 MB per state. A busier network soon has new states. */
     static final int MAX_CHANGES = 200_000;
 
     /** The store as it is now, once for each state that may be found. */
@@ -32,14 +32,14 @@ final class StateRewind {
     private final NavigableMap<byte[], byte[]> prior = new TreeMap<>(Arrays::compareUnsigned);
     private BucketRoots roots;
 
-    /** Buckets that the roots are not right for any more. */
+    /** Buckets whose roots are out of date. */
     private BitSet changed;
 
     private long height;
     private int changes;
 
     /**
-     * Takes hold of the storage as it is.
+     * Takes snapshots of the storage.
      *
      * @param height of the head
      * @param lowest height of the lowest block that undo records lead to
@@ -96,7 +96,7 @@ final class StateRewind {
         return BlockHash.of(require(store.get(Column.CANONICAL, Records.height(at)), "no block at height " + at));
     }
 
-    /** Keeps the state behind a block, unless a kill kept its root from being stored. */
+    /** Keeps the state after a block, unless a crash kept its root from being stored. */
     private void keep(BlockHash block) {
         Optional<Hash> stored = Optional.ofNullable(store.get(Column.STATE_ROOTS, block.toBytes()))
                 .map(Hash::of);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * in the background and may take a whole interval. The root of a bucket stays valid until one of its accounts changes,
  * on any branch, so only the buckets changed since the last root are hashed.
  *
- * <p>Owned by the writer thread, but for {@link #find} and {@link #kept}.
+ * <p>Owned by the writer thread, except for {@link #find} and {@link #kept}.
  */
 final class StateRoots {
     /** States that stay readable: the two newest that a header commits to, and the one that waits for its header. */
@@ -58,12 +58,12 @@ final class StateRoots {
         this.nextRow = stored.nextRow();
     }
 
-    /** Hears on the writer thread, outside of any other call, that a root was computed. */
+    /** Sets the listener for computed roots. It is called on the writer thread, outside of any other call. */
     void whenComputed(Runnable listener) {
         onComputed = listener;
     }
 
-    /** The root over all accounts as they stood behind a block, once it is computed. From any thread. */
+    /** The root over all accounts after a block, once it is computed. From any thread. */
     Optional<Hash> find(BlockHash block) {
         return Optional.ofNullable(storage.get(Column.STATE_ROOTS, block.toBytes()))
                 .map(Hash::of);
@@ -74,7 +74,7 @@ final class StateRoots {
         return kept;
     }
 
-    /** Adds to the batch what remembers that these buckets change with it. Call {@link #touched} once it is stored. */
+    /** Records in the batch that these buckets change with it. Call {@link #touched} once it is stored. */
     void stageTouched(BitSet buckets, StorageBatch batch) {
         BitSet first = (BitSet) buckets.clone();
         first.andNot(touched);
@@ -89,9 +89,9 @@ final class StateRoots {
     }
 
     /**
-     * Sees to it that the root over the accounts as the storage holds them now is computed, and the state kept readable.
+     * Starts computing the root of the currently stored accounts, and keeps their state readable.
      *
-     * @param block the block behind which the accounts stand so
+     * @param block the last block that was applied to them
      */
     void request(BlockHash block, long height) {
         if (isKnown(block)) {
@@ -100,7 +100,7 @@ final class StateRoots {
         Job job = new Job(block, height, storage.snapshot(), touched, nextRow);
         touched = new BitSet(BucketRoots.BUCKETS);
         if (waiting != null) {
-            // Its block has left the chain meanwhile; should it come back, it is asked for again.
+            // Its block was abandoned meanwhile. The root is requested again if the block is reconnected.
             job.buckets().or(waiting.buckets());
             waiting.state().close();
         }
@@ -148,7 +148,7 @@ final class StateRoots {
         return running == null && waiting == null;
     }
 
-    /** All accounts were replaced by those behind a block, and stored with these roots. */
+    /** All accounts were replaced by those after a block, and stored with these roots. */
     void restart(BlockHash block, long height, BucketRoots installed) {
         roots = installed;
         touched = new BitSet(BucketRoots.BUCKETS);
@@ -158,10 +158,9 @@ final class StateRoots {
     }
 
     /**
-     * Makes the newest states readable again that an earlier process kept, which takes the background a moment. To be
-     * called before anything is requested.
+     * Rebuilds the newest states of the previous run in the background. To be called before anything is requested.
      *
-     * @param headHeight height of the block behind which the accounts stand as they are stored
+     * @param headHeight height of the last block applied to the stored accounts
      * @param lowest height down to which there are undo records
      */
     void restore(long headHeight, long checkpointInterval, long lowest) {
@@ -181,7 +180,7 @@ final class StateRoots {
         }
     }
 
-    /** A state that is as high or higher belongs to a branch that was left. */
+    /** A state that is as high or higher belongs to an abandoned branch. */
     private void keep(CheckpointState state) {
         while (!newest.isEmpty() && newest.getFirst().height() >= state.height()) {
             newest.removeFirst().retire();

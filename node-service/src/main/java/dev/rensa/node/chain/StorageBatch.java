@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that are stored atomically, in the order in which they were added. For one thread. */
+/** Changes that are stored atomically, in the order in which they were added. Not thread-safe. */
 public final class StorageBatch {
     private final List<Change> changes = new ArrayList<>();
 
@@ -35,7 +35,7 @@ public final class StorageBatch {
             return value;
         }
 
-        /** Where the range ends that is deleted: the first key that stays; null if it is one key. */
+        /** The exclusive end of the deleted range; null for a single key. */
         public byte @Nullable [] until() {
             return until;
         }
@@ -53,9 +53,9 @@ public final class StorageBatch {
     }
 
     /**
-     * Deletes what is there when the batch is stored, and what changes before this one add: one change, however much it is.
+     * Deletes a range, including keys that earlier changes of this batch add. It counts as one change.
      *
-     * @param until the first key behind the range
+     * @param until the first key after the range
      */
     public StorageBatch deleteRange(Column column, byte[] from, byte[] until) {
         changes.add(new Change(column, from, null, until));

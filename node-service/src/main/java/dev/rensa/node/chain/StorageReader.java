@@ -31,17 +31,17 @@ public interface StorageReader {
         });
     }
 
-    /** Takes what a scan finds. */
+    /** Receives the entries of a scan. */
     @FunctionalInterface
     interface Visitor {
         void visit(byte[] key, byte[] value);
     }
 
-    /** Takes what a scan finds, for as long as it wants. */
+    /** Receives the entries of a scan and can stop it. */
     @FunctionalInterface
     interface Inspector {
 
-        /** Whether to go on. */
+        /** Whether to continue. */
         boolean visit(byte[] key, byte[] value);
     }
 }

@@ -7,7 +7,7 @@ package dev.rensa.node.chain;
  */
 public interface StorageSnapshot extends StorageReader, AutoCloseable {
 
-    /** Lets go of the state; nobody may be reading it, and nobody may read it afterwards. */
+    /** Releases the state. It must not be read during or after this call. */
     @Override
     void close();
 }

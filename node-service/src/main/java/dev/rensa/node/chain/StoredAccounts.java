@@ -25,7 +25,9 @@ final class StoredAccounts {
         return range(reader, Records.bucket(bucket), endOf(bucket + 1));
     }
 
-    /** The accounts of a bucket, empty if there are more than {@link StateBucket#PART_ACCOUNTS}: then no more are read. */
+    /**
+     * The accounts of a bucket, empty if there are more than {@link StateBucket#PART_ACCOUNTS}: then no more are read.
+     */
     static Optional<StateBucket> wholeBucket(StorageReader reader, int bucket) {
         List<byte[]> leaves = new ArrayList<>();
         reader.scanWhile(Column.ACCOUNTS, Records.bucket(bucket), endOf(bucket + 1), (key, account) -> {
@@ -45,7 +47,7 @@ final class StoredAccounts {
         return new StateBucket(accounts);
     }
 
-    /** Shows each account of a bucket by its key and its leaf. */
+    /** Visits each account of a bucket by its key and its leaf. */
     static void scanLeaves(StorageReader reader, int bucket, StorageReader.Visitor visitor) {
         reader.scan(
                 Column.ACCOUNTS,
@@ -79,12 +81,12 @@ final class StoredAccounts {
         return ((key[0] & 0xff) << 8) | (key[1] & 0xff);
     }
 
-    /** The first key behind the buckets below this one. */
+    /** The first key after the buckets below this one. */
     static byte @Nullable [] endOf(int bucket) {
         return bucket == BucketRoots.BUCKETS ? null : Records.bucket(bucket);
     }
 
-    /** The column's key and value are a leaf as they stand: key ‖ u64 balance ‖ u64 next nonce. */
+    /** The column's key and value together form a leaf: key ‖ u64 balance ‖ u64 next nonce. */
     private static byte[] leaf(byte[] key, byte[] account) {
         byte[] leaf = new byte[key.length + account.length];
         System.arraycopy(key, 0, leaf, 0, key.length);
@@ -92,7 +94,7 @@ final class StoredAccounts {
         return leaf;
     }
 
-    /** Tells the root of a bucket when the next one begins. */
+    /** Reports the root of a bucket when the next one begins. */
     private static final class BucketCollector implements StorageReader.Visitor {
         private final BiConsumer<Integer, Hash> complete;
         private final List<Hash> partRoots = new ArrayList<>();

@@ -9,7 +9,7 @@ public final class UncheckedBlock {
     private final BlockHeader header;
     private final byte[] body;
 
-    /** Takes the array without copying it; nobody may change it any more. */
+    /** Takes the array without copying it; it must not be modified afterwards. */
     public UncheckedBlock(BlockEntry entry, byte[] body) {
         this.hash = entry.hash();
         this.header = entry.header();

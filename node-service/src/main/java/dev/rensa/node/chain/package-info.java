@@ -8,7 +8,7 @@
 /// asks, and would stay on disk for ever. Headers of a branch that ends more than 144 blocks of current work
 /// below the head are first checked in memory. If the branch shows enough work, they are requested again and
 /// must be the same. The limit counts from the head, not from the best header; otherwise a miner that withholds
-/// bodies could block honest headers. Branches that part deeper than `max-reorg-depth` are rejected before they
+/// bodies could block honest headers. Branches that fork deeper than `max-reorg-depth` are rejected before they
 /// are stored. They raise an alert only if they have more work. A new node has no head to compare with and
 /// accepts what it gets.
 ///
@@ -18,7 +18,7 @@
 /// **State roots are computed in the background.** At a checkpoint block the writer takes a snapshot of the
 /// store and continues. Another thread hashes the buckets that changed since the last checkpoint, and has a
 /// whole interval for it. A block that needs a missing root waits in the store, and so does the miner's
-/// template. After a kill, the node returns to the last checkpoint with a root and applies the following blocks
+/// template. After a crash, the node returns to the last checkpoint with a root and applies the following blocks
 /// again.
 ///
 /// **A long reorganisation is announced only when it is complete.** It may pause for state roots while its

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  */
 final class BlockPipeline implements BlockIntake {
 
-    /** Blocks whose givers are remembered while the head waits: twice the window in which bodies are fetched ahead. */
+    /** Blocks whose senders are remembered while the head waits: twice the window in which bodies are fetched ahead. */
     private static final int MAX_WAITING = 4_096;
 
     private final Chain chain;
@@ -40,13 +40,15 @@ final class BlockPipeline implements BlockIntake {
     private final InstantSource clock;
     private final ChangeFollower follower;
 
-    /** Who gave the block that made the head wait for a state root. */
+    /** The peer that sent the block that made the head wait for a state root. */
     private Optional<NodeKey> waitingFrom = Optional.empty();
 
-    /** Who gave the blocks that were stored meanwhile and are not judged yet; the oldest are forgotten. */
+    /**
+     * The peers that sent the blocks that were stored meanwhile and are not validated yet; the oldest are forgotten.
+     */
     private final Map<BlockHash, NodeKey> waitingBlocks = new LinkedHashMap<>();
 
-    /** Hears how the canonical chain moves. */
+    /** Receives changes of the canonical chain. */
     interface ChangeFollower {
 
         /** One step of possibly many. */
@@ -55,11 +57,11 @@ final class BlockPipeline implements BlockIntake {
         /** The head is where it should be. */
         void arrived();
 
-        /** A block that a peer gave, and that was taken, breaks a rule after all. */
+        /** A stored block from a peer turned out to be invalid. */
         void foundInvalid(NodeKey from, Rejection why);
     }
 
-    /** A look at a body, and those of its transactions that nobody has checked yet. */
+    /** A prepared body and its transactions with unchecked signatures. */
     private record Prepared(PreparedBlock block, List<Transaction> unchecked) {}
 
     BlockPipeline(Chain chain, Mempool mempool, SignatureChecks checks, InstantSource clock, ChangeFollower follower) {
@@ -82,8 +84,8 @@ final class BlockPipeline implements BlockIntake {
     }
 
     /**
-     * Offers a block that was put together here, whose header is known. A wrong root is answered as a rejection that says
-     * nothing of the block.
+     * Offers a block that was put together here, whose header is known. A wrong root is answered as a rejection that
+     * says nothing about the block.
      *
      * @param whenDone called once, on the writer thread and never within this call
      */
@@ -94,12 +96,12 @@ final class BlockPipeline implements BlockIntake {
                 (group, valid) -> judge(group, valid, from, (hash, outcome) -> whenDone.accept(outcome)));
     }
 
-    /** Runs away from the writer. */
+    /** Runs off the writer thread. */
     private Prepared prepare(PreparedBlock block) {
         if (!(block instanceof PreparedBlock.Sound(CheckedBlock checked))) {
             return new Prepared(block, List.of());
         }
-        // A transaction's id covers its signature, so what waits in the mempool was checked to the last bit.
+        // A transaction's id covers its signature, so a transaction that is in the mempool needs no further check.
         List<Transaction> unknown = checked.block().transactions().stream()
                 .filter(transaction -> !mempool.contains(transaction.id()))
                 .toList();
@@ -161,7 +163,10 @@ final class BlockPipeline implements BlockIntake {
         }
     }
 
-    /** Once the head waits no longer, what was taken meanwhile is connected, on another branch, or invalid. */
+    /**
+     * Penalises the senders of invalid blocks after a wait. Each block stored meanwhile is now connected, on another
+     * branch, or invalid.
+     */
     private void blameForWaiting() {
         if (chain.waitsForStateRoot() || waitingBlocks.isEmpty()) {
             return;
@@ -179,14 +184,17 @@ final class BlockPipeline implements BlockIntake {
         return new BlockOutcome.Rejected(why, changes);
     }
 
-    /** Goes on where opening the chain stopped, if the root that it waits for was computed before anybody listened. */
+    /**
+     * Continues where opening the chain stopped, if the root that it waits for was computed before the listener was
+     * set.
+     */
     void start() {
         if (chain.waitsForStateRoot()) {
             goOn();
         }
     }
 
-    /** Goes on where the head had to wait. */
+    /** Continues where the head had to wait. */
     void goOn() {
         List<ChainChange> changes = chain.advance();
         follow(changes, waitingFrom);
@@ -196,7 +204,7 @@ final class BlockPipeline implements BlockIntake {
         blameForWaiting();
     }
 
-    /** Walks to the end of a long way before anyone is told of a head: half-way it may have less work than before. */
+    /** Completes a long move before the head is announced. Halfway, the head may have less work than before. */
     private void follow(List<ChainChange> changes, Optional<NodeKey> from) {
         List<ChainChange> steps = changes;
         while (!steps.isEmpty()) {

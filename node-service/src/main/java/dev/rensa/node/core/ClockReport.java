@@ -19,7 +19,7 @@ public record ClockReport(State state, OptionalLong offsetMillis, int peers, lon
 
     /** How this node's clock compares to those of its peers. */
     public enum State {
-        /** No peer has told its time. */
+        /** No peer has reported its time. */
         UNKNOWN,
         /** It is near enough to its peers' clocks. */
         AGREES,
@@ -41,7 +41,7 @@ public record ClockReport(State state, OptionalLong offsetMillis, int peers, lon
         return !isWrong() && blockedMillis == 0;
     }
 
-    /** What is wrong and by how much, in sentences for people; empty if nothing is. */
+    /** What is wrong and by how much, as readable text; empty if nothing is. */
     public Optional<String> problem() {
         List<String> sentences = new ArrayList<>();
         String off = duration(Math.abs(offsetMillis.orElse(0)));
@@ -58,7 +58,7 @@ public record ClockReport(State state, OptionalLong offsetMillis, int peers, lon
                         + " its peers' clocks" + compared
                         + ". One of them is wrong; check the clocks of all machines.");
             case UNKNOWN, AGREES -> {
-                // Nothing speaks against it.
+                // No problem to report.
             }
         }
         if (blockedMillis > 0) {

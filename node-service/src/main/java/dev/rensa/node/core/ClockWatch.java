@@ -19,11 +19,13 @@ import java.util.Set;
  * votes agree on the direction. A minority of peers therefore cannot make a node distrust its clock. A wrong clock is
  * reported only on its own machine, and the node with the median clock never reports one.
  *
- * <p>Writer thread only, but for the report.
+ * <p>Writer thread only, except for the report.
  */
 final class ClockWatch {
 
-    /** What the protocol allows a block to be ahead (R-H6): two clocks that differ by more refuse each other's blocks. */
+    /**
+     * What the protocol allows a block to be ahead (R-H6): two clocks that differ by more refuse each other's blocks.
+     */
     static final long TOLERANCE_MILLIS = Chain.MAX_FUTURE_MILLIS;
 
     private final Chain chain;
@@ -40,7 +42,7 @@ final class ClockWatch {
         return report;
     }
 
-    /** Looks again; of several peers in one place the first one speaks. */
+    /** Updates the report. Only the first peer of each location counts. */
     void look(Collection<PeerLink> links) {
         Set<String> heard = new HashSet<>();
         List<Long> offsets = links.stream()
@@ -50,14 +52,17 @@ final class ClockWatch {
         report = judge(offsets, chain.blockedMillis(clock.millis()));
     }
 
-    /** Keys cost nothing and neither do addresses in one's own network; only the processes of this machine count one by one. */
+    /**
+     * Groups peers by location, because keys and addresses in one network are free. Only local processes count
+     * individually.
+     */
     private static String placeOf(PeerLink link) {
         String host = link.info().remoteAddress().host();
         return AddressGroups.isLoopback(host) ? link.key().toString() : AddressGroups.ownerOf(host);
     }
 
     /**
-     * Judges by this node's clock minus each independent peer's, in milliseconds.
+     * Evaluates the offsets: this node's clock minus each independent peer's, in milliseconds.
      *
      * @param blockedMillis how long no block can follow the head
      */
@@ -68,7 +73,7 @@ final class ClockWatch {
         List<Long> sorted = offsets.stream().sorted().toList();
         long lower = sorted.get((sorted.size() - 1) / 2);
         long upper = sorted.get(sorted.size() / 2);
-        // Of an even number the one that is nearer to this clock: in doubt nothing is wrong.
+        // For an even count, take the value closer to this clock, to avoid false alarms.
         long median = List.of(lower, upper).stream()
                 .min(Comparator.comparingLong(Math::abs))
                 .orElse(lower);

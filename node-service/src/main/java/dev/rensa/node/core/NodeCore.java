@@ -50,13 +50,16 @@ import java.util.random.RandomGenerator;
  */
 public final class NodeCore implements PeerEvents {
 
-    /** How often overdue answers, unsent announcements and premature blocks are looked at. */
+    /** How often overdue answers, unsent announcements and premature blocks are checked. */
     public static final long TICK_MILLIS = 2_000;
 
     /** How often transactions that have waited too long are dropped. */
     public static final long EXPIRY_MILLIS = 60_000;
 
-    /** Blocks that a peer may be behind to be told of transactions, and that we may be behind to tell each new tip. */
+    /**
+     * How many blocks a peer may lag and still get transaction announcements, and how many this node may lag and still
+     * announce every tip.
+     */
     static final int NEAR_BLOCKS = 10;
 
     private static final Rejection JOINING = new Rejection(
@@ -80,15 +83,15 @@ public final class NodeCore implements PeerEvents {
     private final PeerExchange exchange;
     private final ClockWatch clockWatch;
 
-    /** What waits for joining to be over: what a saved mempool is offered in, once a process. */
+    /** Tasks that wait for the snapshot join. They restore the saved mempool, once per process. */
     private final List<Runnable> afterJoining = new ArrayList<>();
 
     /**
      * Wires a node; {@link #start} begins its work.
      *
-     * @param serving where peers' questions for blocks are answered
-     * @param states where their questions for accounts are answered, and what this node was given is proved: dear enough
-     *     to keep blocks waiting
+     * @param serving where peers' requests for blocks are answered
+     * @param states where their requests for accounts are answered and received states are verified; separate because
+     *     this work would delay blocks
      * @param mempool one that tells {@code listener} what happens in it
      * @param clock wall-clock time
      * @param joinFromSnapshot whether an empty chain begins with the accounts at a checkpoint instead of block 0
@@ -136,7 +139,7 @@ public final class NodeCore implements PeerEvents {
     /**
      * Offers transactions that enter the network here.
      *
-     * @param whenDone called once with one answer a transaction in the same order, within this call or later
+     * @param whenDone called once with one answer per transaction in the same order, within this call or later
      */
     public void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         if (chain.isImporting()) {
@@ -147,7 +150,7 @@ public final class NodeCore implements PeerEvents {
     }
 
     /**
-     * Judges a transaction as {@link #submit} would, without taking or telling of it.
+     * Validates a transaction as {@link #submit} would, without adding or announcing it.
      *
      * @param whenDone called once, within this call or later
      */
@@ -168,20 +171,20 @@ public final class NodeCore implements PeerEvents {
         whenDone.accept(pipeline.accept(block, Optional.empty()));
     }
 
-    /** How far catching up has come. From any thread. */
+    /** The progress of synchronisation. From any thread. */
     public SyncProgress progress() {
         SyncProgress progress = synchroniser.progress();
         return join.isActive() || clock().isWrong() ? progress.notReady() : progress;
     }
 
-    /** What is known of this node's clock. From any thread. */
+    /** The state of this node's clock. From any thread. */
     public ClockReport clock() {
         return clockWatch.report();
     }
 
     /**
-     * Runs a task once accounts are those of the chain that this node follows: now, or when it has joined from a snapshot.
-     * Before, what is judged by them is judged wrongly.
+     * Runs a task once the accounts match the chain: immediately, or after the snapshot join. Validation before that
+     * would give wrong results.
      */
     public void whenJoined(Runnable task) {
         if (join.isActive()) {
@@ -191,17 +194,17 @@ public final class NodeCore implements PeerEvents {
         }
     }
 
-    /** How far joining from a snapshot has come. From any thread. */
+    /** The progress of the snapshot join. From any thread. */
     public SnapshotProgress snapshot() {
         return join.progress();
     }
 
-    /** Bytes of blocks that were received and are not judged yet. From any thread. */
+    /** Bytes of blocks that were received and are not validated yet. From any thread. */
     public long checkingBytes() {
         return synchroniser.checkingBytes();
     }
 
-    /** Connected peers with the tips they told of last. From any thread. */
+    /** Connected peers with their last announced tips. From any thread. */
     public List<PeerTip> peers() {
         return synchroniser.peers();
     }
@@ -254,7 +257,7 @@ public final class NodeCore implements PeerEvents {
             case Message.TransactionsGone(var ids) -> relay.gone(link, ids);
             case Message.WantRelay(boolean wanted) -> relay.wanted(link, wanted);
             case Message.Transactions(var transactions) -> {
-                // Balances are those of no block until an import is done: neither verdict would be true.
+                // Balances match no block until the import is done, so transactions cannot be validated.
                 if (!chain.isImporting()) {
                     relay.received(link, transactions);
                 }

@@ -31,15 +31,15 @@ public interface NodeListener extends MempoolListener, RelayListener {
     void peerDisconnected(PeerLink link, Rejection rejection);
 
     /**
-     * A peer told where other nodes may be, or named a host of its own that its connection does not come from.
+     * A peer sent addresses of other nodes, or advertised a host other than its connection's address.
      *
      * @param addresses at most 256, unverified
      */
     void addressesLearned(PeerInfo from, List<PeerAddress> addresses);
 
-    /** The node took over the accounts behind a block, which is the head now. */
+    /** The node imported the accounts after a block, which is the head now. */
     void baseInstalled(ChainHead base);
 
-    /** A branch with more work is not followed: an alert, since the network may have split for good. */
+    /** A branch with more work is not followed: an alert, since the network may have split permanently. */
     void branchRefused(NodeKey peer, Rejection rejection);
 }

@@ -27,19 +27,25 @@ import java.util.random.RandomGenerator;
  */
 final class PeerExchange {
 
-    /** How often each peer is told again. */
+    /** How often addresses are sent to each peer again. */
     static final long REPEAT_MILLIS = 300_000;
 
-    /** Addresses that a new peer is told at once: enough to choose from. */
+    /** The number of addresses sent to a new peer: enough to choose from. */
     static final int TOLD_TO_NEW = 64;
 
-    /** Peers that are told of a new one, and addresses that a peer is told again: in a large network word travels in steps. */
+    /**
+     * How many peers get a new peer's address, and how many addresses a periodic message has. In a large network,
+     * addresses spread in steps.
+     */
     static final int TOLD_AT_ONCE = 8;
 
-    /** Addresses that a peer may tell at once: one full message. */
+    /** Addresses that a peer may send at once: one full message. */
     static final int HEARD_AT_ONCE = 256;
 
-    /** After how long it may tell one more. Honest nodes tell of one at a time, or of a few every some minutes. */
+    /**
+     * The time after which a peer may send one more address. Honest nodes send one at a time, or a few every few
+     * minutes.
+     */
     static final long HEARD_MILLIS = 1_000;
 
     private final Map<NodeKey, Neighbour> neighbours = new LinkedHashMap<>();
@@ -58,7 +64,7 @@ final class PeerExchange {
             this.regainedMillis = nowMillis;
         }
 
-        /** How many of so many addresses it may tell now. */
+        /** How many of the given addresses the rate limit allows now. */
         int take(int addresses, long nowMillis) {
             long regained = Math.max(0, nowMillis - regainedMillis) / HEARD_MILLIS;
             regainedMillis += regained * HEARD_MILLIS;
@@ -70,7 +76,7 @@ final class PeerExchange {
     }
 
     /**
-     * Prepares it.
+     * Creates an instance.
      *
      * @param proved whether this node dialled that address and met the node with that key
      */
@@ -81,7 +87,7 @@ final class PeerExchange {
         this.proved = proved;
     }
 
-    /** Starts telling again and again. Call it once. */
+    /** Starts the periodic exchange. Call it once. */
     void start() {
         timers.after(REPEAT_MILLIS / 2 + random.nextLong(REPEAT_MILLIS), this::repeat);
     }
@@ -102,7 +108,7 @@ final class PeerExchange {
         neighbours.remove(key);
     }
 
-    /** What of a peer's word may be worth dialling, and no more than it can have to tell. */
+    /** Selects the addresses from a peer that may be worth dialling, within its rate limit. */
     List<PeerAddress> heard(PeerLink from, List<PeerAddress> addresses) {
         Neighbour neighbour = neighbours.get(from.key());
         if (neighbour == null) {
@@ -115,7 +121,7 @@ final class PeerExchange {
                 .toList();
     }
 
-    /** Another host than the one that its connection comes from, as which a peer wants to be known: worth a dial. */
+    /** The peer's advertised host, if it differs from its connection's address. It is worth dialling. */
     Optional<PeerAddress> claimed(PeerLink link) {
         PeerInfo info = link.info();
         return info.listenAddress()
@@ -141,7 +147,7 @@ final class PeerExchange {
         }
     }
 
-    /** Some links, chosen by chance. */
+    /** Some links, chosen at random. */
     private List<PeerLink> sample(int most) {
         List<PeerLink> all = new ArrayList<>(neighbours.size());
         neighbours.values().forEach(each -> all.add(each.link));
@@ -152,7 +158,10 @@ final class PeerExchange {
         return all.subList(0, count);
     }
 
-    /** Where others can reach a peer that listens: as it says itself, if that is shown, or else where this node dialled it. */
+    /**
+     * The address to share for a listening peer: its advertised one if that is verified, otherwise the one that this
+     * node dialled.
+     */
     private Optional<PeerAddress> addressOf(PeerLink link) {
         PeerInfo info = link.info();
         return info.listenAddress().flatMap(said -> {

@@ -35,10 +35,10 @@ public final class AddressBook implements CandidateSource {
     /** Name of the file in the data directory. */
     public static final String FILE_NAME = "peers";
 
-    /** Addresses kept; the one that was proved longest ago makes room. */
+    /** Addresses kept; the one that was proved longest ago is evicted. */
     static final int MAX_ADDRESSES = 1_024;
 
-    /** Addresses kept of one {@link AddressGroups#of group}; its own oldest makes room. */
+    /** Addresses kept of one {@link AddressGroups#of group}; its own oldest is evicted. */
     static final int MAX_PER_GROUP = 128;
 
     /** An address that was not proved again for so long is forgotten. */
@@ -75,7 +75,7 @@ public final class AddressBook implements CandidateSource {
         changed = true;
     }
 
-    /** Addresses that were proved last, latest first: who was connected when this node stopped. */
+    /** The most recently verified addresses, newest first. They were the peers when this node stopped. */
     synchronized List<PeerAddress> latest(int most) {
         return latestFirst().limit(most).map(Map.Entry::getKey).toList();
     }
@@ -86,7 +86,7 @@ public final class AddressBook implements CandidateSource {
         return proof != null && clock.millis() - proof.atMillis() < millis;
     }
 
-    /** Whether the node with this key was met there, when the address was dialled last. Takes no longer than a look. */
+    /** Whether the node with this key was met there, when the address was dialled last. Returns quickly. */
     public synchronized boolean isProved(PeerAddress address, NodeKey key) {
         Proof proof = proofs.get(address);
         return proof != null && proof.key().equals(key);
@@ -105,9 +105,9 @@ public final class AddressBook implements CandidateSource {
                 proofs.keySet().stream().filter(leaveOut.negate()).toList());
     }
 
-    /** Writes the book if anything changed: aside and moved into place, so that a kill leaves a whole one. */
+    /** Writes the book if anything changed. The file is replaced atomically, so a crash leaves it intact. */
     public void save() {
-        // A lock of its own: nobody who looks something up waits for the disk.
+        // Use a separate lock, so that lookups do not wait for the disk.
         synchronized (writing) {
             Path aside = file.resolveSibling(FILE_NAME + ".new");
             try {

@@ -26,7 +26,7 @@ record Beacon(BlockHash network, NodeKey nodeKey, int port) {
 
     private static final int VERSION = 1;
 
-    /** A datagram of any other length is none. */
+    /** A datagram of any other length is not a beacon. */
     static final int BYTES = Integer.BYTES + 1 + BlockHash.LENGTH + PublicKey.LENGTH + 2;
 
     byte[] toBytes() {

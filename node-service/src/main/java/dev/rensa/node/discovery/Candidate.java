@@ -24,13 +24,13 @@ public record Candidate(
         OptionalLong lastAttemptMillis,
         OptionalLong nextAttemptMillis) {
 
-    /** Where a candidate stands. */
+    /** The connection state of a candidate. */
     public enum State {
         /** There is a link to the node, by this address or by another. */
         CONNECTED,
         /** It is being dialled, or about to be. */
         CONNECTING,
-        /** There is none; the rejection says why. */
+        /** There is no link; the rejection says why. */
         REFUSED
     }
 }

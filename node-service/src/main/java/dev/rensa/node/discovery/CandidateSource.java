@@ -12,9 +12,9 @@ public interface CandidateSource {
     String name();
 
     /**
-     * Looks afresh. What cannot be found out now is left out; a failed stage counts as nothing found.
+     * Runs a search. Addresses that cannot be determined now are omitted, and a failed stage counts as an empty result.
      *
-     * @param leaveOut addresses that need no looking at: connected already, or left in peace for a while
+     * @param leaveOut addresses to skip, because they are connected or in backoff
      */
     CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut);
 }

@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
  */
 final class CandidateTable {
 
-    /** The one that was named longest ago makes room, of others' word first. */
+    /** When the table is full, the least recently reported address is evicted, starting with those from other nodes. */
     static final int MAX_CANDIDATES = 4_096;
 
     static final long MAX_PAUSE_MILLIS = 300_000;
@@ -40,15 +40,15 @@ final class CandidateTable {
     /** An address that no source has named for so long is forgotten. */
     static final long FORGET_MILLIS = 600_000;
 
-    /** Names of sources whose addresses are others' word, or old. */
+    /** The sources whose addresses come from other nodes or may be outdated. */
     private static final Set<String> UNSURE = Set.of("exchange", "remembered");
 
     private final long intervalMillis;
     private final RandomGenerator random;
-    /** The one that was named longest ago first. */
+    /** Least recently reported first. */
     private final Map<PeerAddress, Entry> entries = new LinkedHashMap<>();
 
-    /** Those of the entries that only others' word or the past speaks for, in the same order. */
+    /** The entries that come only from other nodes or the address book, in the same order. */
     private final Set<PeerAddress> unsure = new LinkedHashSet<>();
 
     private record Entry(
@@ -67,7 +67,7 @@ final class CandidateTable {
         }
 
         Entry seen(String by, long nowMillis) {
-            // What the operator's own sources name is theirs, whoever named it first.
+            // An address from the operator's sources counts as theirs, even if another source reported it first.
             String better = UNSURE.contains(source) ? by : source;
             return new Entry(
                     better, nowMillis, dialing, nodeKey, rejection, lastAttemptMillis, refusals, nextAttemptMillis);
@@ -138,7 +138,7 @@ final class CandidateTable {
         }
     }
 
-    /** Whether one address leaves; what the operator names does not leave for what others tell. */
+    /** Tries to evict one address. An address from the operator is never evicted for one from other nodes. */
     private boolean makesRoomFor(String source) {
         if (unsure.isEmpty() && UNSURE.contains(source)) {
             return false;
@@ -150,14 +150,17 @@ final class CandidateTable {
         return true;
     }
 
-    /** Whether the address should be left in peace at present. */
+    /** Whether the address is in backoff. */
     synchronized boolean isAtRest(PeerAddress address, Connected connected, long nowMillis) {
         Entry entry = entries.get(address);
         return connected.byAddress().containsKey(address)
                 || (entry != null && !isDue(address, entry, connected, nowMillis));
     }
 
-    /** Notes who is connected, and gives the addresses that may be dialled now, connected nodes' further addresses apart. */
+    /**
+     * Records the connected peers and returns the addresses that may be dialled now. Additional addresses of connected
+     * nodes are listed separately.
+     */
     synchronized Due due(Connected connected, long nowMillis) {
         List<DialOrder.Due> open = new ArrayList<>();
         List<PeerAddress> further = new ArrayList<>();
@@ -212,14 +215,14 @@ final class CandidateTable {
                 UNSURE.contains(entry.source())
                         ? backingOff(entry, why, key, nowMillis)
                         : entry.refused(why, key, 0, nowMillis);
-            // Whoever heals a link wants to see it at once.
+            // A healed link should reconnect immediately.
             case CUT_BY_LAB -> entry.refused(why, key, 0, nowMillis);
             case SELF_CONNECTION -> entry.refused(why, key, 0, nowMillis + SELF_PAUSE_MILLIS);
             default -> backingOff(entry, why, key, nowMillis);
         };
     }
 
-    /** Chance keeps nodes that were refused together from coming back together. */
+    /** Jitter keeps nodes that were refused together from retrying together. */
     private Entry backingOff(Entry entry, Rejection why, Optional<NodeKey> key, long nowMillis) {
         int refusals = entry.refusals() + 1;
         int doublings = Math.min(refusals - 1, 30);
@@ -227,7 +230,9 @@ final class CandidateTable {
         return entry.refused(why, key, refusals, nowMillis + pause + random.nextLong(pause / 4 + 1));
     }
 
-    /** Drops what no source names any more, unless its pause still has to be remembered. Nothing is being dialled now. */
+    /**
+     * Drops what no source names any more, unless its pause still has to be remembered. Nothing is being dialled now.
+     */
     synchronized void endRun(Connected connected, long nowMillis) {
         entries.entrySet()
                 .removeIf(each -> nowMillis - each.getValue().lastSeenMillis() > FORGET_MILLIS
@@ -237,7 +242,7 @@ final class CandidateTable {
         entries.replaceAll((_, entry) -> entry.atRest());
     }
 
-    /** What became of each; {@code noPlace} is why one that was not dialled yet waits, if all places are taken. */
+    /** The state of each candidate. {@code noPlace} is the reason for undialled ones while all slots are in use. */
     synchronized List<Candidate> candidates(Connected connected, Optional<Rejection> noPlace, long nowMillis) {
         List<Candidate> list = new ArrayList<>(entries.size());
         entries.forEach((address, entry) -> list.add(candidate(address, entry, connected, noPlace, nowMillis)));

@@ -30,7 +30,7 @@ record Connected(Set<NodeKey> keys, Map<PeerAddress, NodeKey> byAddress, List<Pe
                 byAddress.put(info.remoteAddress(), info.key());
                 outbound.add(info.remoteAddress());
             } else {
-                // A peer may claim any address as its own; believed is the one that its connection comes from.
+                // A peer can advertise any address, so trust only the one that its connection comes from.
                 info.listenAddress()
                         .filter(claimed ->
                                 claimed.host().equals(info.remoteAddress().host()))

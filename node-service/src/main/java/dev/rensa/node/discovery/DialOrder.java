@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  */
 final class DialOrder {
 
-    /** A candidate and whether only others' word speaks for it. */
+    /** A candidate and whether only other nodes reported it. */
     record Due(PeerAddress address, boolean hearsay) {}
 
     /** No host has such a name. */

@@ -25,14 +25,14 @@ import org.jboss.logging.Logger;
 /**
  * Looks for nodes and dials those that are not connected. It records for each address why it is or is not connected.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class Discovery {
 
     /** Dials at a time. */
     static final int MAX_DIALS_IN_FLIGHT = 16;
 
-    /** Dials of one run; the next one goes on. */
+    /** Dials of one run; the next one continues. */
     static final int MAX_DIALS_A_RUN = 512;
 
     /** Further addresses of connected nodes that are asked again in one run. */
@@ -41,7 +41,7 @@ public final class Discovery {
     /** Addresses of the last time this node ran that are dialled before all others. */
     static final int ANCHORS = 2;
 
-    /** How long an address whose node proved its key need not be felt for again. */
+    /** How long an address whose node proved its key need not be probed again. */
     static final long PROVED_MILLIS = 3_600_000;
 
     /** How long a run waits for its sources. What a slower one finds is dialled by the next run. */
@@ -60,16 +60,16 @@ public final class Discovery {
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile boolean complete;
 
-    /** The last look of each source; one that still goes on is not begun a second time. Touched by a run's beginning only. */
+    /** The last search of each source. A running search is not started again. Accessed only at the start of a run. */
     private final Map<CandidateSource, CompletableFuture<Void>> lookings = new HashMap<>();
 
-    /** What is known of connections, and how to make them: the transport's. */
+    /** The transport's connections, and the means to open more. */
     public interface Network {
 
         /** Connects; the stage must not fail. */
         CompletionStage<DialOutcome> dial(PeerAddress address);
 
-        /** Learns who listens there and connects to nobody; the stage must not fail. */
+        /** Identifies the node at an address without keeping the connection; the stage must not fail. */
         CompletionStage<DialOutcome> feel(PeerAddress address);
 
         /** Links that are open. */
@@ -78,18 +78,18 @@ public final class Discovery {
         /** How many more nodes may be dialled. */
         int freePlaces();
 
-        /** Why nobody should be dialled at present: all places for that are taken. */
+        /** The reason not to dial now, if all outbound slots are in use. */
         Optional<Rejection> noPlace();
     }
 
     /**
-     * Prepares it; nothing happens before {@link #run()}.
+     * Creates an instance; nothing happens before {@link #run()}.
      *
      * @param sources those that are switched on
      * @param book where addresses are kept that proved to be nodes'
      * @param random decides between addresses that are equally good
-     * @param intervalMillis how often it will be run, from which the pauses after refusals are reckoned
-     * @param ending runs what ends a run: the book is written to the disk, for which an event loop must not wait
+     * @param intervalMillis how often it will be run, from which the pauses after refusals are derived
+     * @param ending runs the last step of a run, which writes the book and must not block an event loop
      */
     public Discovery(
             List<CandidateSource> sources,
@@ -111,7 +111,7 @@ public final class Discovery {
 
     /**
      * Asks every source and dials what is due. It waits {@link #LOOKING_MILLIS} for a source and no longer: a dead name
-     * server, or a wide range that is probed, must not keep the node from those whom others name.
+     * server, or a wide range that is probed, must not delay the addresses from other sources.
      *
      * @return completes when the run is over, never with a failure; at once if another run is still going
      */
@@ -146,12 +146,15 @@ public final class Discovery {
         return running.get();
     }
 
-    /** Whether every source has answered at least once by the end of a run, so that all addresses to begin with are known. */
+    /**
+     * Whether every source has answered at least once by the end of a run, so that all addresses to begin with are
+     * known.
+     */
     public boolean isComplete() {
         return complete;
     }
 
-    /** Every address that was found lately, with its present state. */
+    /** Every address that was found recently, with its present state. */
     public List<Candidate> candidates() {
         return table.candidates(connected(), network.noPlace(), clock.millis());
     }
@@ -176,7 +179,7 @@ public final class Discovery {
                 .toCompletableFuture();
     }
 
-    /** Fills the free places; when there are none, feels for one more node, so that others are known when one is needed. */
+    /** Fills the free slots. If there are none, probes one more node, so that replacements are known. */
     private CompletionStage<Void> dialDue() {
         Connected connected = connected();
         CandidateTable.Due due = table.due(connected, clock.millis());
@@ -193,13 +196,13 @@ public final class Discovery {
                     Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
             return attempt(felt, MAX_DIALS_IN_FLIGHT, network::feel);
         }
-        // No more at a time than there are places, so that few are greeted for nothing.
+        // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
         return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel)
                 .thenCompose(_ ->
                         attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
     }
 
-    /** Lazily, so that dialling ends when the places are taken. */
+    /** Lazily, so that dialling ends when the slots are taken. */
     private Iterable<PeerAddress> inOrder(List<DialOrder.Due> due, Connected connected) {
         List<PeerAddress> addresses = order.of(due, connected.outbound());
         if (connected.outbound().isEmpty()) {

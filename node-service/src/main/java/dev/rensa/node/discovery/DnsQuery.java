@@ -25,11 +25,11 @@ final class DnsQuery {
     private DnsQuery() {}
 
     /**
-     * Records of a full name in the text form of zone files, none if there is no such name. Each type is asked for by itself: for
-     * several at once the JDK sends one query of type ANY, which many servers do not answer (RFC 8482).
+     * Records of a full name in the text form of zone files, none if there is no such name. Each type is asked for by
+     * itself: for several at once the JDK sends one query of type ANY, which many servers do not answer (RFC 8482).
      *
      * @param server a literal address and port; empty: the system's servers
-     * @throws NamingException if no server answers; not if one stops to after it has given records
+     * @throws NamingException if no server answers; not if one stops responding after it has returned records
      */
     static List<String> records(Optional<PeerAddress> server, String name, String... types) throws NamingException {
         List<String> records = new ArrayList<>();

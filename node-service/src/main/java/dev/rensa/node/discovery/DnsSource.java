@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DnsSource implements CandidateSource {
 
-    /** Most addresses taken of one name; a longer answer is cut. */
+    /** Maximum number of addresses taken of one name; a longer answer is cut. */
     static final int MAX_ADDRESSES = 1_024;
 
     private static final Logger LOG = Logger.getLogger(DnsSource.class);
@@ -80,7 +80,7 @@ public final class DnsSource implements CandidateSource {
                 .toCompletableFuture();
     }
 
-    /** That a name is not resolved is usual while a cluster starts, and the next run asks again; if it lasts, it is told once. */
+    /** Failed lookups are normal while a cluster starts, and the next run retries. A lasting failure is logged once. */
     private void note(String name, @Nullable Throwable failure) {
         if (failure == null) {
             Failing before = failing.remove(name);

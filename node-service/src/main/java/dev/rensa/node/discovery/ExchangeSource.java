@@ -24,40 +24,40 @@ import java.util.function.Predicate;
  */
 public final class ExchangeSource implements CandidateSource {
 
-    /** Addresses that are remembered; the oldest of the network that told the most makes room. */
+    /** Maximum number of addresses. The oldest one from the network that sent the most is evicted. */
     static final int MAX_ADDRESSES = 1_024;
 
-    /** Addresses that are remembered of one teller; its own oldest makes room. */
+    /** Maximum number of addresses from one peer. Its oldest one is evicted. */
     static final int MAX_PER_TELLER = 64;
 
-    /** How long an address is remembered that nobody tells again. */
+    /** How long an address is kept unless it is sent again. */
     static final long FORGET_MILLIS = 3 * 3_600_000L;
 
     private final InstantSource clock;
     private final Predicate<PeerAddress> isSelf;
     private final Map<PeerAddress, Told> told = new LinkedHashMap<>();
 
-    /** What each teller told, the oldest first. */
+    /** The addresses from each peer, oldest first. */
     private final Map<NodeKey, Set<PeerAddress>> byTeller = new HashMap<>();
 
-    /** The same of each network of tellers. */
+    /** The addresses from each network of peers, oldest first. */
     private final Map<String, Set<PeerAddress>> byGroup = new HashMap<>();
 
     private record Told(NodeKey by, String group, long atMillis) {}
 
-    /** Takes what is left out: addresses at which this node itself listens. */
+    /** Takes this node's own addresses, which are ignored. */
     public ExchangeSource(InstantSource clock, Predicate<PeerAddress> isSelf) {
         this.clock = clock;
         this.isSelf = isSelf;
     }
 
-    /** Remembers addresses that a peer told of. From any thread. */
+    /** Remembers addresses that a peer sent. From any thread. */
     public synchronized void learned(PeerInfo by, List<PeerAddress> addresses) {
         String group = AddressGroups.of(by.remoteAddress().host());
         long now = clock.millis();
         for (PeerAddress address : addresses) {
             Told before = told.get(address);
-            // Whoever told of it first keeps the place, so that repeating others' words takes nothing from them.
+            // The first sender keeps the slot, so a peer cannot take over addresses by repeating them.
             Told after = before == null ? new Told(by.key(), group, now) : new Told(before.by(), before.group(), now);
             forget(address);
             if (before == null && tellerOf(after).size() >= MAX_PER_TELLER) {
@@ -77,7 +77,7 @@ public final class ExchangeSource implements CandidateSource {
 
     @Override
     public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
-        // Asking the machine for its addresses takes a while, in which the writer must not wait to tell of others.
+        // Listing the machine's addresses is slow, and must not block the writer from adding addresses.
         return CompletableFuture.completedFuture(
                 remembered().stream().filter(leaveOut.or(isSelf).negate()).toList());
     }

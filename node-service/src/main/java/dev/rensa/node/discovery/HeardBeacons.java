@@ -11,13 +11,13 @@ import java.util.Map;
 /** Recently received beacons, limited in number and rate. Thread-safe. */
 final class HeardBeacons {
 
-    /** Addresses that are remembered; the one heard longest ago makes room. */
+    /** Addresses that are remembered; the one heard longest ago is evicted. */
     static final int MAX_ADDRESSES = 256;
 
     /** Ports at one address: the nodes of one machine. */
     static final int MAX_PORTS_AN_ADDRESS = 16;
 
-    /** Datagrams that are looked at in a second, from everybody together. */
+    /** Maximum number of datagrams processed per second, from all senders together. */
     static final int MAX_A_SECOND = 200;
 
     private static final long SECOND_MILLIS = 1_000;

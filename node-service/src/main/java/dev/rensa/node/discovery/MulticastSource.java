@@ -36,7 +36,7 @@ public final class MulticastSource implements CandidateSource, AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(MulticastSource.class);
 
-    /** Longer than a beacon, so that what is too long shows. */
+    /** Longer than a beacon, so that oversized datagrams are detected. */
     private static final int BUFFER_BYTES = Beacon.BYTES + 1;
 
     private final HeardBeacons heard;
@@ -50,12 +50,12 @@ public final class MulticastSource implements CandidateSource, AutoCloseable {
     private record Group(MulticastSocket socket, InetAddress address) {}
 
     /**
-     * Opens the sockets and begins to hear.
+     * Opens the sockets and starts listening.
      *
      * @param listenPort where this node listens for peers
      * @param port of UDP, the same for all nodes
      * @param interfaceName the one to use; empty: all that can multicast
-     * @param forgetMillis how long a node is remembered that calls no more
+     * @param forgetMillis how long a node is remembered after its last beacon
      * @throws IllegalArgumentException if there is no such interface, or neither group can be joined
      */
     public MulticastSource(

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class OwnAddresses implements Predicate<PeerAddress> {
 
-    /** How long the machine's addresses are believed: a run of discovery asks about thousands. */
+    /** How long the machine's addresses are cached: a run of discovery asks about thousands. */
     static final long BELIEVED_MILLIS = 10_000;
 
     private final String bindHost;

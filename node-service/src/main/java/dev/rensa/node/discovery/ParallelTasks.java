@@ -33,7 +33,7 @@ final class ParallelTasks<T, R> {
      *
      * @param width how many items may be worked on at a time
      * @param work must not fail; a failed stage ends the whole with its cause
-     * @param whenDone told of each item on whatever thread its work ended
+     * @param whenDone called for each item on whatever thread its work ended
      * @return completes when every item is done
      */
     static <T, R> CompletionStage<Void> run(

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 public record ProbePlan(List<String> hosts, List<Integer> ports) {
 
-    /** Most knocks in a run, so that one is done within some minutes in the worst case. */
+    /** Maximum number of probes in a run, so that one is done within a few minutes in the worst case. */
     public static final int MAX_PROBES = 65_536;
 
     /**
@@ -40,10 +40,11 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
     /**
      * Reads a configuration.
      *
-     * @param hosts each a name, an address, a range {@code 10.0.0.5-10.0.0.9}, or a network {@code 10.0.0.0/24} (without
-     *     its network and broadcast address where it is IPv4 and wider than two)
+     * @param hosts each a name, an address, a range {@code 10.0.0.5-10.0.0.9}, or a network {@code 10.0.0.0/24}
+     *     (without its network and broadcast address where it is IPv4 and wider than two)
      * @param ports each a port or a range {@code 7400-7410}
-     * @throws IllegalArgumentException with a sentence that says which entry is wrong, or that there is too much to probe
+     * @throws IllegalArgumentException with a message that says which entry is wrong, or that there is too much to
+     *     probe
      */
     public static ProbePlan parse(List<String> hosts, List<String> ports) {
         Set<Integer> everyPort = new LinkedHashSet<>();

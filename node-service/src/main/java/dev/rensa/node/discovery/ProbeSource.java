@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  */
 public final class ProbeSource implements CandidateSource, AutoCloseable {
 
-    /** How long one knock may take, in milliseconds. */
+    /** How long one probe may take, in milliseconds. */
     public static final int PROBE_MILLIS = 1_000;
 
     /** How long a host's name may take to be resolved, in milliseconds. */
     static final int NAME_MILLIS = 3_000;
 
-    /** Knocks at a time: what a small machine's network stack and its neighbours do not mind. */
+    /** Concurrent probes, few enough for a small machine's network stack and its neighbours. */
     static final int MAX_IN_FLIGHT = 256;
 
     private final HostResolver names;

@@ -43,7 +43,7 @@ record SearchDomains(List<String> domains, int ndots) {
                                 .toList();
                     case "options" -> ndots = ndots(arguments, ndots);
                     default -> {
-                        // Servers and what else there may be are the resolver's matter.
+                        // The resolver handles name servers and all other entries.
                     }
                 }
             }

@@ -3,7 +3,7 @@
 ///
 /// **A node chooses its own peers.** It keeps eight outbound connections and never gives them up for inbound
 /// ones. Candidates from the operator's sources and from peers take turns, and within each group the node
-/// alternates between networks. A flood of addresses therefore cannot fill all places. Addresses that proved to
+/// alternates between networks. A flood of addresses therefore cannot fill all slots. Addresses that proved to
 /// be nodes are saved and dialled first after a restart.
 ///
 /// **Addresses from peers are limited by the networks of the peers that sent them.** Keys cost nothing, so a

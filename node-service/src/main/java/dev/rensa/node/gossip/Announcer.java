@@ -7,22 +7,22 @@ final class Announcer {
 
     private final NodeKey key;
 
-    /** Announced by it, known to be wanted, and not asked for when they came: there was no room. */
+    /** Wanted transactions that this peer announced and that were not requested because of a limit. */
     final ShortIdQueue unasked = new ShortIdQueue(WantedTransactions.MAX_WANTED_A_PEER);
 
     /** Entries among the wanted that name this peer. */
     int wanted;
 
-    /** Asked of it and not answered. */
+    /** Transactions requested from this peer and not delivered. */
     int asked;
 
-    /** Came from it and are being checked. */
+    /** Transactions from this peer that are being checked. */
     int checking;
 
-    /** Most that may be asked of it and being checked together. It follows what the peer delivers. */
+    /** The limit on this peer's requested and unchecked transactions together. It adapts to what the peer delivers. */
     int quota = WantedTransactions.MAX_QUOTA;
 
-    /** Since when it has owed an answer without a word; 0 if it owes nothing. */
+    /** Since when the peer has been silent with an open request; 0 if none is open. */
     private long silentSinceMillis;
 
     Announcer(NodeKey key) {
@@ -39,14 +39,17 @@ final class Announcer {
                 && (askedOfAll < WantedTransactions.MAX_ASKED || busy < WantedTransactions.SURE_ASKED_A_PEER);
     }
 
-    /** A question is on its way to it. */
+    /** Records that a request was sent. */
     void questionSent(long nowMillis) {
         if (silentSinceMillis == 0) {
             silentSinceMillis = nowMillis;
         }
     }
 
-    /** It answered something, or could not be heard; the next question, or one that stays without an answer, begins the time anew. */
+    /**
+     * Resets the silence timer, because the peer responded or reading was paused. A new or still open request restarts
+     * it.
+     */
     void heard() {
         silentSinceMillis = 0;
     }
@@ -62,7 +65,7 @@ final class Announcer {
         quota = Math.max(WantedTransactions.MIN_QUOTA, quota / 2);
     }
 
-    /** Whether it has said nothing for so long that no answer is to be expected; told once. */
+    /** Whether the peer has been silent for too long. Returns true only once. */
     boolean isSilent(long nowMillis) {
         boolean silent = silentSinceMillis != 0 && nowMillis - silentSinceMillis >= WantedTransactions.SILENCE_MILLIS;
         if (silent) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockAnnouncer {
 
-    /** While catching up, the tip is told at most this often. */
+    /** While catching up, the tip is announced at most this often. */
     static final long CATCHING_UP_MILLIS = 2_000;
 
     private final ChainView chain;
@@ -36,7 +36,7 @@ public final class BlockAnnouncer {
     private int joined;
     private boolean waiting;
 
-    /** What we told a peer last, and what it told us. */
+    /** The last tips announced to and by a peer. */
     private static final class Told {
         private final PeerLink link;
         private BlockHash tip = BlockHash.ZERO;
@@ -51,7 +51,8 @@ public final class BlockAnnouncer {
     /**
      * Begins without peers.
      *
-     * @param underWay whether the head is between two branches and may have less work than before: nobody is told of it
+     * @param underWay whether the head is between two branches and may have less work than before; such a head is not
+     *     announced
      */
     public BlockAnnouncer(
             ChainView chain, TransactionRelay relay, RandomGenerator random, Timers timers, BooleanSupplier underWay) {
@@ -73,7 +74,7 @@ public final class BlockAnnouncer {
         peers.remove(key);
     }
 
-    /** A peer told of its tip, in whatever form. */
+    /** A peer announced its tip, in whatever form. */
     public void told(NodeKey key, BlockHash tip) {
         Told told = peers.get(key);
         if (told != null) {
@@ -112,7 +113,7 @@ public final class BlockAnnouncer {
         }
     }
 
-    /** Tells whoever does not know our tip yet, because the last word was held back or did not pass. */
+    /** Announces the tip to the peers whose last announcement was delayed or could not be sent. */
     public void announceToAll() {
         ChainHead head = chain.head();
         for (Told told : peers.values()) {

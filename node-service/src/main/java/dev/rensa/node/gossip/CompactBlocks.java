@@ -36,18 +36,21 @@ public final class CompactBlocks {
     static final int MAX_BLOCKS = 16;
 
     /**
-     * Peers whose compact form of the same block is tried, those included that failed: one that does not answer must not
-     * hold up the block. The last attempt is kept for a peer that this node dialled, for all others may be one and the same.
+     * Maximum number of peers whose compact form of one block is tried, including failures. An unresponsive peer must
+     * not delay the block. The last attempt is reserved for an outbound peer, because all inbound peers may belong to
+     * one attacker.
      */
     static final int MAX_ATTEMPTS = 3;
 
-    /** How long a peer may take to give what is missing, and how long all forms of a block together hold up its body. */
+    /**
+     * How long a peer may take to give what is missing, and how long all forms of a block together hold up its body.
+     */
     static final long TIMEOUT_MILLIS = 2_000;
 
-    /** How long the whole body of a block that was only told of is not asked for, since a compact one may be on its way. */
+    /** How long to wait for a compact block before the body of an announced block is requested. */
     static final long HOLD_MILLIS = 250;
 
-    /** Questions whose late answers are still understood. */
+    /** Requests whose late answers are still understood. */
     static final int MAX_QUESTIONS = 256;
 
     /** Blocks that are not taken in compact form again after that failed. */
@@ -61,17 +64,17 @@ public final class CompactBlocks {
     private final Runnable fetchWhole;
     private final RelayListener listener;
 
-    /** Who tried each block that is not given up. */
+    /** The peers that were tried for each block in progress. */
     private final Map<BlockHash, Map<NodeKey, Attempt>> attempts = new LinkedHashMap<>();
 
     private final Set<BlockHash> judging = new HashSet<>();
     private final Set<BlockHash> held = new HashSet<>();
     private final Set<BlockHash> givenUp = new LinkedHashSet<>();
 
-    /** What peers owe, also where it is not waited for any more. */
+    /** Open requests, including those that timed out. */
     private final Set<Question> questions = new LinkedHashSet<>();
 
-    /** Connected peers that let a question's time pass and have answered none since: nothing is waited for from them. */
+    /** Connected peers that let a request time out and have not responded since. The node does not wait for them. */
     private final Set<NodeKey> late = new HashSet<>();
 
     private record Question(NodeKey peer, BlockHash block) {}
@@ -102,7 +105,7 @@ public final class CompactBlocks {
     }
 
     /**
-     * Starts with nothing under way.
+     * Starts with nothing in progress.
      *
      * @param fetchWhole called when a block that {@link #isComing} is not coming any more
      */
@@ -134,14 +137,14 @@ public final class CompactBlocks {
         }
     }
 
-    /** Whether a block is expected in compact form or being judged, so that its body need not be fetched. */
+    /** Whether a block is expected in compact form or being validated, so that its body need not be fetched. */
     public boolean isComing(BlockHash hash) {
         return held.contains(hash) || judging.contains(hash) || attempts.containsKey(hash);
     }
 
     /**
-     * A peer told of a tip alone, and its header is not judged yet. When others may give the same block in compact form,
-     * its body is not asked for at once.
+     * A peer announced only a tip, and its header is not validated yet. When others may give the same block in compact
+     * form, its body is not asked for at once.
      */
     public void tipTold(PeerLink from, BlockHeader header) {
         BlockHash hash = header.hash();
@@ -161,7 +164,7 @@ public final class CompactBlocks {
     /**
      * A compact block.
      *
-     * @param judgeHeader hands the header to whoever judges it; meanwhile the body is not asked for
+     * @param judgeHeader validates the header; meanwhile the body is not asked for
      */
     public void received(PeerLink link, Message.CompactBlock compact, Runnable judgeHeader) {
         BlockHash hash = compact.header().hash();
@@ -180,7 +183,9 @@ public final class CompactBlocks {
         }
     }
 
-    /** Rule P-13 of docs/protocol-peers.md: a form with one id twice is not tried, and others of the block still are. */
+    /**
+     * Rule P-13 of docs/protocol-peers.md: a form with one id twice is not tried, and others of the block still are.
+     */
     private @Nullable Rebuild begin(PeerLink link, Message.CompactBlock compact, BlockHash hash) {
         Rebuild rebuild = new Rebuild(compact, hash, random.nextLong());
         if (rebuild.isAmbiguous()) {
@@ -210,7 +215,7 @@ public final class CompactBlocks {
         }
     }
 
-    /** From now on the block's time runs, however many peers begin to give it after another. */
+    /** Starts the block's timeout. Attempts by further peers do not extend it. */
     private Map<NodeKey, Attempt> firstAttempt(BlockHash hash) {
         Map<NodeKey, Attempt> tried = new LinkedHashMap<>();
         timers.after(TIMEOUT_MILLIS, () -> {
@@ -221,7 +226,7 @@ public final class CompactBlocks {
         return tried;
     }
 
-    /** A peer gives what was missing. */
+    /** Receives the missing transactions. */
     public void received(PeerLink link, Message.BlockTransactions answer) {
         if (!questions.remove(new Question(link.key(), answer.block()))) {
             link.penalise(
@@ -297,7 +302,7 @@ public final class CompactBlocks {
         });
     }
 
-    /** Without blame: a transaction of ours may have had the short id of the right one, or the peer lost the block. */
+    /** No penalty: a transaction of ours may have had the short id of the right one, or the peer lost the block. */
     private void fail(Attempt attempt) {
         BlockHash hash = attempt.rebuild.hash();
         attempt.failed = true;
@@ -332,7 +337,7 @@ public final class CompactBlocks {
             return;
         }
         listener.compactBlockEnded(attempt.asked ? CompactOutcome.ASKED : CompactOutcome.REBUILT);
-        // Only what its sender had connected is given in compact form, so a broken rule is the sender's fault.
+        // Peers send only connected blocks in compact form, so an invalid block is the sender's fault.
         if (outcome instanceof BlockOutcome.Rejected(Rejection rejection, var changes)
                 && rejection.reason().fault() == Fault.SENDER
                 && stateOf(hash) == BlockState.INVALID) {

@@ -20,7 +20,7 @@ final class CompactForm {
     private final long salt;
     private final long[] shortIds;
 
-    /** Places of transactions that came so short a time ago that a peer may lack them. */
+    /** Indexes of transactions that are so new that a peer may lack them. */
     private final List<Integer> young = new ArrayList<>();
 
     CompactForm(Block block, ChainHead head, long salt, TransactionRelay relay) {

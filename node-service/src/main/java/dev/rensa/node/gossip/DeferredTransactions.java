@@ -17,10 +17,10 @@ import java.util.function.Predicate;
  */
 final class DeferredTransactions {
 
-    /** Most transactions that are kept, 1.7 MB at the largest; the oldest leave first. */
+    /** Maximum number of transactions that are kept, 1.7 MB at the largest; the oldest leave first. */
     static final int MAX_DEFERRED = 4_000;
 
-    /** Most of them from one peer, 85 KB at the largest; what it sends beyond them is not kept. */
+    /** Maximum number from one peer, 85 KB at the largest; what it sends beyond them is not kept. */
     static final int MAX_A_PEER = 200;
 
     /** How long one may wait: several blocks. */
@@ -55,7 +55,7 @@ final class DeferredTransactions {
         }
     }
 
-    /** Shows all, until the visitor has enough. */
+    /** Visits all, until the visitor stops. */
     boolean visit(Predicate<Transaction> wantsMore) {
         return waiting.values().stream().map(Deferred::transaction).allMatch(wantsMore);
     }

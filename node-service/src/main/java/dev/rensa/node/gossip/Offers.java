@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class Offers {
 
     /**
-     * So many are kept whether they still wait or not: four seconds of 10,000 a second, where a question comes within one.
-     * Most that do not wait are in the latest blocks, which are in memory anyway; at worst they hold 30 MB.
+     * The number of transactions kept even after they leave the mempool. It covers four seconds at 10,000 per second,
+     * and requests arrive within one. Most of those that left are in recent blocks, which are in memory anyway. The
+     * worst case is 30 MB.
      */
     static final int KEPT = 40_000;
 
-    /** How many old ones are looked at when one is added: more than one, so that what left the mempool leaves here too. */
+    /**
+     * How many old ones are checked when one is added: more than one, so that what left the mempool leaves here too.
+     */
     private static final int LOOKED_AT = 2;
 
     private final Mempool mempool;
@@ -50,13 +53,13 @@ final class Offers {
         return byId.get(id);
     }
 
-    /** Whether it waits to be mined, so that telling of it is of use. */
+    /** Whether it waits to be mined, so that announcing it is useful. */
     boolean isWaiting(long id) {
         Transaction transaction = byId.get(id);
         return transaction != null && mempool.contains(transaction.id());
     }
 
-    /** Shows the latest ones, until the visitor has enough. */
+    /** Visits the latest ones, until the visitor stops. */
     boolean visit(Predicate<Transaction> wantsMore) {
         for (int i = inOrder.size() - 1; i >= Math.max(0, inOrder.size() - KEPT); i--) {
             Transaction transaction = byId.get(inOrder.get(i));

@@ -18,7 +18,7 @@ public final class Rebuild {
     private final ShortIdKey key;
     private final @Nullable Transaction[] places;
 
-    /** Short ids by place; meaningless where a transaction came prefilled. */
+    /** Short ids by index; meaningless where a transaction came prefilled. */
     private final long[] shortIds;
 
     private final ShortIdMap<Integer> placeOf;
@@ -51,7 +51,7 @@ public final class Rebuild {
         return hash;
     }
 
-    /** Whether two places have the same short id: it takes the whole body to tell them apart. */
+    /** Whether two transactions have the same short id: it takes the whole body to tell them apart. */
     public boolean isAmbiguous() {
         return ambiguous;
     }
@@ -69,7 +69,7 @@ public final class Rebuild {
                 places[place] = transaction;
                 missing--;
             } else if (!present.id().equals(transaction.id())) {
-                // Two of ours collide, and the block has one of them: the peer says which.
+                // Two local transactions collide. The peer must supply the right one.
                 places[place] = null;
                 placeOf.remove(shortIds[place]);
                 missing++;
@@ -78,7 +78,7 @@ public final class Rebuild {
         return missing > 0;
     }
 
-    /** The places without a transaction, ascending. */
+    /** The indexes without a transaction, ascending. */
     public List<Integer> missingPlaces() {
         List<Integer> indexes = new ArrayList<>(missing);
         for (int place = 0; place < places.length; place++) {
@@ -106,7 +106,10 @@ public final class Rebuild {
         return true;
     }
 
-    /** The block, which must be complete. Its root may be wrong: another transaction of ours can have had the same short id. */
+    /**
+     * The block, which must be complete. Its root may be wrong: another transaction of ours can have had the same short
+     * id.
+     */
     public Block block() {
         return new Block(header, Arrays.asList(places));
     }

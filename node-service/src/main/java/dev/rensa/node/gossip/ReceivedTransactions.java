@@ -16,13 +16,16 @@ import java.util.function.Predicate;
 /** Validates transactions from peers, and remembers which need not be fetched again. Writer thread only. */
 final class ReceivedTransactions {
 
-    /** Most transactions from peers whose signatures are being checked; what is sent beyond them is not looked at. */
+    /** Maximum number of transactions from peers whose signatures are being checked; further ones are dropped. */
     static final int MAX_CHECKING = 40_000;
 
-    /** Ids of transactions that need not be fetched again: refused for good, or mined of late. */
+    /** Ids of transactions that need not be fetched again: refused permanently, or mined recently. */
     static final int MAX_SETTLED = 100_000;
 
-    /** Most refused transactions whose ids are remembered: refusing costs peers little, so it must not wash out the mined. */
+    /**
+     * Maximum number of refused transactions whose ids are remembered. Rejections are cheap to cause, so they must not
+     * displace the ids of mined transactions.
+     */
     static final int MAX_REFUSED = 20_000;
 
     private final TransactionIntake intake;
@@ -34,7 +37,7 @@ final class ReceivedTransactions {
     private final RecentIds refused;
     private final ShortIdMap<Transaction> checking;
 
-    /** Hears of verdicts. */
+    /** Receives validation results. */
     interface Judge {
 
         void taken(Transaction transaction);
@@ -56,7 +59,7 @@ final class ReceivedTransactions {
         this.checking = new ShortIdMap<>(secret);
     }
 
-    /** Whether the transaction is being checked, waits for a block, was refused for good or was mined of late. */
+    /** Whether the transaction is being checked, waits for a block, was refused permanently or was mined recently. */
     boolean isSettled(long id) {
         return mined.contains(id) || checking.contains(id) || refused.contains(id) || deferred.contains(id);
     }
@@ -69,14 +72,14 @@ final class ReceivedTransactions {
         mined.remove(transaction.id().prefix());
     }
 
-    /** What is here of unchecked transactions, until the visitor has enough. */
+    /** Visits the unchecked transactions until the visitor stops. */
     boolean visit(Predicate<Transaction> wantsMore) {
         boolean[] more = {true};
         checking.forEach(transaction -> more[0] = more[0] && wantsMore.test(transaction));
         return more[0] && deferred.visit(wantsMore);
     }
 
-    /** Takes what a peer sent and is not here; what is beyond the bounds is dropped. */
+    /** Accepts unknown transactions from a peer, and drops those above the limits. */
     void offer(NodeKey from, List<Transaction> unknown) {
         long until = clock.millis() + DeferredTransactions.MAX_WAIT_MILLIS;
         List<Deferred> offered = new ArrayList<>(unknown.size());
@@ -90,7 +93,7 @@ final class ReceivedTransactions {
         judge(from, offered);
     }
 
-    /** A block may have made acceptable what was not. */
+    /** Retries deferred transactions, which a new block may have made valid. */
     void tryAgain() {
         Map<NodeKey, List<Deferred>> byPeer = new LinkedHashMap<>();
         for (Deferred again : deferred.takeAll(clock.millis())) {
@@ -150,7 +153,7 @@ final class ReceivedTransactions {
         };
     }
 
-    /** Limits of ours that are met now and may not be met when another peer announces the same. */
+    /** Local limits that may no longer apply when another peer announces the same transaction. */
     private static boolean isOfTheMoment(Rejection rejection) {
         return switch (rejection.reason()) {
             case MEMPOOL_FULL, SENDER_LIMIT, REPLACEMENT_FEE_TOO_LOW -> true;

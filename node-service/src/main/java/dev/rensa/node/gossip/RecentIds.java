@@ -14,7 +14,7 @@ final class RecentIds {
     /**
      * Starts empty.
      *
-     * @param capacity most ids that are remembered; half as many are remembered for certain
+     * @param capacity maximum number of ids that are remembered; half as many are remembered for certain
      * @param secret from the node's source of randomness
      */
     RecentIds(int capacity, long secret) {
@@ -44,7 +44,7 @@ final class RecentIds {
         old.remove(id);
     }
 
-    /** What was put in before the last call of this is forgotten. */
+    /** Forgets the ids that were added before the previous call. */
     void forgetOlderHalf() {
         old = young;
         young = new ShortIdSet(secret);

@@ -12,10 +12,12 @@ import java.util.random.RandomGenerator;
  */
 final class RelayLinks {
 
-    /** Links that a node chooses: a network of 50 is then two to three steps wide, and stays whole when peers are lost. */
+    /**
+     * Links that a node chooses: a network of 50 is then two to three steps wide, and stays whole when peers are lost.
+     */
     static final int CHOSEN = 4;
 
-    /** How often one choice is made anew, so that nobody stays among silent peers. */
+    /** How often one link is replaced, so that a node is not stuck with silent peers. */
     static final long ROTATE_MILLIS = 60_000;
 
     private final Collection<RelayPeer> peers;
@@ -27,7 +29,7 @@ final class RelayLinks {
         this.random = random;
     }
 
-    /** Fills the places that are free. Peers that we dialled come first: nobody else decided that they are here. */
+    /** Fills the free relay slots. Outbound peers come first, because this node chose them. */
     void choose() {
         int free = CHOSEN - (int) peers.stream().filter(RelayPeer::isChosen).count();
         for (; free > 0; free--) {

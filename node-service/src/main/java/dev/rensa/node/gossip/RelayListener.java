@@ -5,38 +5,38 @@ public interface RelayListener {
 
     /** What happened to transactions on links. */
     enum TransactionEvent {
-        /** Told to a peer. */
+        /** Announced to a peer. */
         ANNOUNCED,
-        /** Asked of a peer. */
+        /** Requested from a peer. */
         REQUESTED,
         /** Came from a peer and was new. */
         RECEIVED,
-        /** Came from a peer and was here already. */
+        /** Received from a peer, but already known. */
         DUPLICATE,
-        /** Given to a peer. */
+        /** Sent to a peer. */
         SENT
     }
 
     /** How a block that came in compact form was completed. */
     enum CompactOutcome {
-        /** From what was here alone. */
+        /** From known transactions only. */
         REBUILT,
         /** With a second round trip for what was missing. */
         ASKED,
-        /** Not: the whole body is fetched. */
+        /** It could not be completed, so the whole body is fetched. */
         WHOLE
     }
 
-    /** The same thing happened to so many transactions. */
+    /** Counts an event for a number of transactions. */
     default void transactionsRelayed(TransactionEvent event, int count) {}
 
-    /** A compact block was dealt with; told once a block that came in this form. */
+    /** Called once for each block that arrived in compact form. */
     default void compactBlockEnded(CompactOutcome outcome) {}
 
     /**
      * A block of another node joined the canonical chain.
      *
-     * @param millis since a peer first told of it
+     * @param millis since a peer first announced it
      */
     default void blockPropagated(long millis) {}
 }

@@ -16,33 +16,38 @@ import java.util.List;
  */
 final class RelayPeer {
 
-    /** Ids that the peer is known to have or to have been told of: several seconds at any rate a chain can confirm; 2 MB. */
+    /**
+     * Ids that the peer has or that were announced to it. The limit covers several seconds at full load and needs 2 MB.
+     */
     static final int MAX_KNOWN = 65_536;
 
-    /** Ids that wait to be announced; when a peer is too slow to be told more, the oldest are left out. */
+    /** Ids that wait to be announced; the oldest are dropped if the peer is too slow. */
     static final int MAX_WAITING = 65_536;
 
-    /** Questions that wait for room on the link: twice what an honest peer may have asked for and not got. */
+    /** Requests that wait for room on the link: twice what an honest peer may have asked for and not got. */
     static final int MAX_OWED = 2 * WantedTransactions.MAX_QUOTA;
 
-    /** Most ids of one announcement. */
+    /** Maximum number of ids of one announcement. */
     static final int MAX_ANNOUNCED = MessageLimits.MAX_TRANSACTIONS;
 
-    /** Most transactions of one message. */
+    /** Maximum number of transactions of one message. */
     static final int MAX_SENT = MessageLimits.MAX_TRANSACTIONS;
 
-    /** Bytes at which a message of transactions is closed: small enough not to hold up blocks behind it. */
+    /** Bytes at which a message of transactions is closed: small enough not to hold up blocks after it. */
     static final int MAX_SENT_BYTES = 1 << 20;
 
-    /** What a link may still hold when more transactions are put behind it; the rest waits for the next look. */
+    /**
+     * More transactions are queued only while the link holds at most this many bytes. The rest waits for the next
+     * round.
+     */
     static final long LINK_BUSY_BYTES = 4L << 20;
 
     private final PeerLink link;
 
-    /** It announced these, sent them here, or was sent them. */
+    /** Transactions that the peer announced, sent or received. */
     private final RecentIds has;
 
-    /** It was told that they are here, or is about to be. */
+    /** Transactions that were or will soon be announced to the peer. */
     private final RecentIds told;
 
     private final ShortIdQueue waiting = new ShortIdQueue(MAX_WAITING);
@@ -89,7 +94,7 @@ final class RelayPeer {
         wanted = newWanted;
     }
 
-    /** Whether transactions are told and blocks given on this link: either side may ask for it. */
+    /** Whether transactions are announced and compact blocks sent on this link: either side may ask for it. */
     boolean relays() {
         return near && (chosen || wanted);
     }
@@ -101,7 +106,7 @@ final class RelayPeer {
         }
     }
 
-    /** Begins to tell, with what waits here. */
+    /** Starts announcing, beginning with the content of the mempool. */
     void begin(Iterator<Transaction> mempool) {
         backlog = mempool;
     }
@@ -115,7 +120,7 @@ final class RelayPeer {
         return has.contains(id);
     }
 
-    /** It says that it has this transaction. */
+    /** Records that the peer announced this transaction. */
     void announced(long id) {
         has.add(id);
     }
@@ -126,15 +131,15 @@ final class RelayPeer {
         told.add(id);
     }
 
-    /** The transaction travelled in a block that is abandoned: who never followed that block does not have it. */
+    /** The transaction was in an abandoned block. A peer that never connected that block does not have it. */
     void abandoned(long id) {
         has.remove(id);
         told.remove(id);
     }
 
     /**
-     * Queues an id for the next announcement, unless that was done before. Also to a peer that announced it: so it knows
-     * what we have, and need not send that along with a block.
+     * Queues an id for the next announcement, unless that was done before. Also to a peer that announced it: so it
+     * knows what we have, and need not send that along with a block.
      */
     void announce(long id) {
         if (told.add(id)) {
@@ -187,7 +192,7 @@ final class RelayPeer {
                     bytes += transaction.size();
                 }
             }
-            // What is gone is told first: when the rest does not pass, hearing it twice does no harm.
+            // Report missing transactions first. If the rest cannot be sent, repeating that report is harmless.
             if ((goneCount > 0 && !link.send(new Message.TransactionsGone(ShortIds.of(gone, goneCount))))
                     || (!found.isEmpty() && !link.send(new Message.Transactions(found)))) {
                 return sent;
@@ -199,7 +204,7 @@ final class RelayPeer {
         return sent;
     }
 
-    /** Whether there is more to tell than the last messages held. */
+    /** Whether there is more to send than the last messages held. */
     boolean hasMore() {
         return !waiting.isEmpty() || !owed.isEmpty() || backlog.hasNext();
     }

@@ -85,7 +85,7 @@ final class ShortIdMap<V> {
         return (int) (((key ^ (key >>> 32)) * secret) >>> Long.numberOfLeadingZeros(keys.length - 1L));
     }
 
-    /** Moves back what was pushed on by the entry that leaves, so that no search ends early. */
+    /** Shifts back the entries that the removed one displaced, so that no lookup ends early. */
     private void close(int removed) {
         int gap = removed;
         int slot = removed;

@@ -33,7 +33,7 @@ final class ShortIdQueue {
         size++;
     }
 
-    /** The one that is {@code index} places behind the oldest. */
+    /** The one that is {@code index} places after the oldest. */
     long get(int index) {
         return ring[(head + index) & (ring.length - 1)];
     }

@@ -14,7 +14,9 @@ final class ShortIdSet {
         this.secret = spread(secret);
     }
 
-    /** An odd multiplier: with a random one, any two keys seldom share their upper bits, whoever chose them. */
+    /**
+     * An odd multiplier: with a random one, any two keys seldom share their upper bits, even if an attacker chose them.
+     */
     static long spread(long secret) {
         return ((secret ^ 0x6a09e667f3bcc908L) * 0x9E3779B97F4A7C15L) | 1;
     }

@@ -34,13 +34,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionRelay {
 
-    /** How long new transactions wait to be told of together: unnoticeable, and a hundredth of the messages under load. */
+    /**
+     * How long announcements are batched. The delay is unnoticeable and cuts the messages to a hundredth under load.
+     */
     static final long COALESCE_MILLIS = 15;
 
-    /** Pause before more is told to a peer that has much to be told, or whose link is full: 20,000 ids a second. */
+    /** The pause between announcements to a peer with a backlog or a full link. It allows 20,000 ids per second. */
     static final long CATCH_UP_MILLIS = 250;
 
-    /** How often unanswered requests are looked at. */
+    /** How often unanswered requests are checked. */
     static final long SWEEP_MILLIS = 500;
 
     private static final Rejection SILENT =
@@ -96,8 +98,8 @@ public final class TransactionRelay {
     }
 
     /**
-     * The peer has come near our head: from now on it may hear of transactions, those that wait here first. To a peer
-     * that is far behind they would mean nothing, and it would refuse them. Harmless when called again.
+     * Starts announcing transactions to a peer that is now close to our head, beginning with the mempool. A peer that
+     * is far behind would reject them. Idempotent.
      */
     public void peerCaughtUp(NodeKey key) {
         RelayPeer peer = peers.get(key);
@@ -122,14 +124,14 @@ public final class TransactionRelay {
         long now = clock.millis();
         changing(() -> links.tick(now));
         peers.forEach((key, peer) -> requests.heldUp(key, peer.link().isPaused()));
-        // Without blame: limits of its own may keep it from answering.
+        // No penalty: limits of its own may keep it from answering.
         requests.silent(now).forEach(silent -> withPeer(silent, link -> link.disconnect(SILENT)));
     }
 
     /**
      * Offers transactions that enter the network here.
      *
-     * @param whenDone called once with one answer a transaction in the same order, within this call or later
+     * @param whenDone called once with one answer per transaction in the same order, within this call or later
      */
     public void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         intake.offer(transactions, admissions -> {
@@ -143,7 +145,7 @@ public final class TransactionRelay {
         });
     }
 
-    /** A peer tells which transactions it has. */
+    /** Handles a peer's transaction announcement. */
     public void announced(PeerLink link, ShortIds ids) {
         RelayPeer peer = peers.get(link.key());
         if (peer == null) {
@@ -203,7 +205,9 @@ public final class TransactionRelay {
         askMore(link.key());
     }
 
-    /** Transactions that came with a block: the peer has them, but until the block stands they are still wanted. */
+    /**
+     * Transactions that came with a block: the peer has them, but until the block is connected they are still wanted.
+     */
     void arrivedWithBlock(NodeKey from, List<Transaction> transactions) {
         RelayPeer peer = peers.get(from);
         for (Transaction transaction : transactions) {
@@ -228,12 +232,12 @@ public final class TransactionRelay {
                 .anyMatch(peer -> peer.relays() && !peer.link().key().equals(key));
     }
 
-    /** Whether it came so short a time ago that peers may not have it. */
+    /** Whether the transaction is so new that peers may not have it. */
     boolean isYoung(long id) {
         return young.contains(id, clock.millis());
     }
 
-    /** Every transaction that is here, mined ones of late included, until the visitor has enough. */
+    /** Visits all known transactions, including recently mined ones, until the visitor stops. */
     void visit(Predicate<Transaction> wantsMore) {
         if (mempool.visit(wantsMore) && received.visit(wantsMore)) {
             offers.visit(wantsMore);
@@ -251,7 +255,7 @@ public final class TransactionRelay {
         for (Block block : change.disconnected()) {
             for (Transaction transaction : block.transactions()) {
                 received.abandoned(transaction);
-                // Those who were on other branches may never have heard of it, or only as a part of that block.
+                // Peers on other branches may not know the transaction, or only as a part of that block.
                 if (mempool.contains(transaction.id())) {
                     peers.values()
                             .forEach(peer -> peer.abandoned(transaction.id().prefix()));
@@ -300,7 +304,7 @@ public final class TransactionRelay {
         flushIn(COALESCE_MILLIS);
     }
 
-    /** Makes a change of the links, and begins or ends to tell where it changed that. */
+    /** Applies a change to the links, and starts or stops announcing on those that it affects. */
     private void changing(Runnable change) {
         List<RelayPeer> before =
                 peers.values().stream().filter(RelayPeer::relays).toList();
@@ -326,7 +330,7 @@ public final class TransactionRelay {
     private void flush() {
         flushing = false;
         List<RelayPeer> shuffled = new ArrayList<>(peers.values());
-        // Who is told first asks first: taking turns spreads the sending.
+        // The first peer to get an announcement requests first. Rotating the order spreads the load.
         Collections.shuffle(shuffled, random);
         boolean more = false;
         int announced = 0;

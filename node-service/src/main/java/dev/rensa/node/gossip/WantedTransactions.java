@@ -19,31 +19,38 @@ final class WantedTransactions {
     /** How long a peer may take to deliver: many round trips of any network this runs on. */
     static final long TIMEOUT_MILLIS = 2_000;
 
-    /** How long a peer may owe an answer without a word before it is left: no pause of an honest one lasts so long. */
+    /**
+     * How long a peer with an open request may be silent before it is disconnected. No honest peer pauses that long.
+     */
     static final long SILENCE_MILLIS = 20_000;
 
-    /** Most ids that are remembered as wanted, 15 MB; announcements beyond it count only within a peer's sure share. */
+    /**
+     * Maximum number of ids that are remembered as wanted, 15 MB; announcements beyond it count only within a peer's
+     * guaranteed share.
+     */
     static final int MAX_WANTED = 100_000;
 
-    /** Most of them that one peer announced. */
+    /** Maximum number that one peer announced. */
     static final int MAX_WANTED_A_PEER = 20_000;
 
     /** Ids that are remembered of each peer however many others announced. */
     static final int SURE_WANTED_A_PEER = 1_000;
 
-    /** Most transactions that are asked for and not here: a second's worth of signature checks on one core. */
+    /**
+     * Maximum number of transactions that are asked for and not here: a second's worth of signature checks on one core.
+     */
     static final int MAX_ASKED = 30_000;
 
-    /** Most that are asked of one peer, or came from it and are being checked. */
+    /** Maximum number that are asked of one peer, or came from it and are being checked. */
     static final int MAX_QUOTA = 10_000;
 
-    /** What a peer that does not deliver is still asked for at once: enough to notice when it does. */
+    /** The smallest quota of a peer that does not deliver. It is enough to notice when the peer recovers. */
     static final int MIN_QUOTA = 16;
 
-    /** Questions that each peer may be asked however many are open elsewhere. */
+    /** Requests that each peer may be asked however many are open elsewhere. */
     static final int SURE_ASKED_A_PEER = 250;
 
-    /** Most announcers that are remembered for one transaction. */
+    /** Maximum number of announcers that are remembered for one transaction. */
     static final int MAX_ANNOUNCERS = 8;
 
     private final ShortIdMap<Wanted> wanted;
@@ -65,7 +72,7 @@ final class WantedTransactions {
         this.wanted = new ShortIdMap<>(secret);
     }
 
-    /** Takes note that a peer has a transaction which is not here, and asks for it if there is room. */
+    /** Records that a peer has an unknown transaction, and requests it if the limits allow. */
     void announced(NodeKey peer, long id, long nowMillis, ShortIdRequests questions) {
         Announcer announcer = announcer(peer);
         Wanted entry = wanted.get(id);
@@ -122,7 +129,7 @@ final class WantedTransactions {
         }
     }
 
-    /** Room was made: asks the peer for what waited for that. */
+    /** Requests the transactions that were waiting for free quota. */
     void askMore(NodeKey peer, long nowMillis, ShortIdRequests questions) {
         Announcer announcer = announcer(peer);
         while (!announcer.unasked.isEmpty() && announcer.hasRoom(asked)) {
@@ -133,12 +140,12 @@ final class WantedTransactions {
         }
     }
 
-    /** A question is on its way. */
+    /** A request is on its way. */
     void sent(NodeKey peer, long nowMillis) {
         announcer(peer).questionSent(nowMillis);
     }
 
-    /** A question did not pass: the peer is not to blame, and is asked again at the next look. */
+    /** A request could not be sent. The peer is not at fault and is asked again in the next round. */
     void notSent(NodeKey peer, long id) {
         Announcer announcer = announcer(peer);
         Wanted entry = wanted.get(id);
@@ -149,7 +156,7 @@ final class WantedTransactions {
         }
     }
 
-    /** Gives up on peers that did not deliver in time, and chooses whom to ask next. */
+    /** Gives up on peers that did not deliver in time, and chooses which peer to ask next. */
     void askAgain(long nowMillis, ShortIdRequests questions) {
         List<Wanted> open = new ArrayList<>();
         wanted.forEach(entry -> {
@@ -175,7 +182,7 @@ final class WantedTransactions {
         }
     }
 
-    /** Peers that have owed an answer for too long, each told once. */
+    /** Peers that have owed an answer for too long, each returned once. */
     List<NodeKey> silent(long nowMillis) {
         return announcers.values().stream()
                 .filter(announcer -> announcer.isSilent(nowMillis))
@@ -245,7 +252,7 @@ final class WantedTransactions {
         return true;
     }
 
-    /** Nobody is being asked for it. */
+    /** Marks the transaction as not requested. */
     private void release(Wanted entry) {
         Announcer before = entry.askedOf;
         if (before != null) {

@@ -5,10 +5,10 @@ package dev.rensa.node.gossip;
  */
 final class YoungTransactions {
 
-    /** Youth lasts this long at least, and twice as long at most: several times what relaying takes. */
+    /** A transaction counts as new for one to two of these periods: several times what relaying takes. */
     static final long YOUTH_MILLIS = 2_000;
 
-    /** Most ids that are remembered, some seconds at any rate a chain can confirm; 1 MB. */
+    /** Maximum number of ids that are remembered, a few seconds at any rate a chain can confirm; 1 MB. */
     static final int MAX_YOUNG = 65_536;
 
     private final RecentIds ids;

@@ -9,7 +9,7 @@
 /// `RelayBudgetTest` holds the measured limits of bytes per transaction.
 ///
 /// **New blocks travel as short transaction ids.** On relay links a new tip is sent in compact form as soon as
-/// it is connected, without a question (the high-bandwidth mode of BIP 152). Other peers get the header, and
+/// it is connected, without a request (the high-bandwidth mode of BIP 152). Other peers get the header, and
 /// wait 250 ms for a compact block from elsewhere before they request the whole body. Recent transactions that
 /// the receiver may not have are included, up to 1 MiB; otherwise most blocks would need a second round trip.
 ///
@@ -25,7 +25,7 @@
 /// one peer does not affect others. Peers that do not deliver are asked less. A peer that owes a response for
 /// 20 s is disconnected.
 ///
-/// **Some rejections are temporary.** A transfer can arrive before the block that funds its sender, and nobody
+/// **Some rejections are temporary.** A transfer can arrive before the block that funds its sender, and no peer
 /// would send it again. Such transfers are kept for a minute and checked again at each new head. No peer is
 /// blamed for a result that depends on the head.
 @NullMarked

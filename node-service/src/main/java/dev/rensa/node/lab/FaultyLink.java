@@ -62,7 +62,7 @@ final class FaultyLink extends ForwardingLink {
         this.allHeld = allHeld;
     }
 
-    /** From now on; what is held back goes at once if nothing delays it any more. */
+    /** Applies a new fault. Held messages are sent immediately if it has no delay. */
     synchronized void suffer(LinkFault newFault) {
         fault = newFault;
         random = newFault.isNone() ? null : randomness.apply(newFault.seed() ^ key().hashCode());
@@ -71,7 +71,7 @@ final class FaultyLink extends ForwardingLink {
         }
     }
 
-    /** The connection has ended: nothing is held for nobody. */
+    /** Drops the held messages after the connection has ended. */
     synchronized void end() {
         gone = true;
         held.clear();
@@ -105,7 +105,10 @@ final class FaultyLink extends ForwardingLink {
         return true;
     }
 
-    /** Sends what is due. What a full link does not take stays in front: what was promised to be sent is not lost. */
+    /**
+     * Sends the messages that are due. If the link is full they stay queued, because an accepted message must not be
+     * lost.
+     */
     private void release(long nowMillis) {
         while (!held.isEmpty() && held.element().dueMillis <= nowMillis && link.send(held.element().message)) {
             long bytes = held.remove().bytes;

@@ -48,10 +48,10 @@ public final class Lab implements PeerEvents {
     /**
      * A lab in which nothing is disturbed.
      *
-     * @param node who is told what the transport tells
+     * @param node receives the transport's events
      * @param clock wall-clock time
      * @param randomness a generator for a seed
-     * @param whenHealed told when links may have become possible again
+     * @param whenHealed called when links may have become possible again
      */
     public Lab(
             PeerEvents node,
@@ -66,7 +66,7 @@ public final class Lab implements PeerEvents {
         this.whenHealed = whenHealed;
     }
 
-    /** What stands, in the order in which it was ordered. From any thread. */
+    /** The active faults, in the order in which they were set. From any thread. */
     public Map<NodeKey, StandingFault> faults() {
         return faults;
     }
@@ -149,7 +149,7 @@ public final class Lab implements PeerEvents {
         faulty.suffer(faultOf(link.key()));
         links.put(link, faulty);
         node.connected(faulty);
-        // It may have been admitted just before the order came.
+        // It may have been admitted just before the fault was set.
         judge(link.key()).ifPresent(faulty::disconnect);
     }
 

@@ -13,18 +13,18 @@ package dev.rensa.node.lab;
  */
 public record LinkFault(boolean cut, int delayMillis, int jitterMillis, int lossPercent, long seed) {
 
-    /** Less than the time for which a silent peer is borne, also twice. */
+    /** Even twice this delay is below the timeout for silent peers. */
     public static final int MAX_DELAY_MILLIS = 10_000;
 
     public static final int MAX_LOSS_PERCENT = 100;
 
-    /** A link as it is. */
+    /** No fault. */
     static final LinkFault NONE = new LinkFault(false, 0, 0, 0, 0);
 
     /**
      * Checks the bounds.
      *
-     * @throws IllegalArgumentException if one is not kept
+     * @throws IllegalArgumentException if one is exceeded
      */
     public LinkFault {
         if (delayMillis < 0

@@ -8,7 +8,7 @@
 ///
 /// **Lost messages.** TCP never loses a single message, and the protocol promises that responses arrive in
 /// order. The lab therefore reports a lost message to the sender as a full link, which every caller must
-/// handle. Only questions for transactions disappear silently, because their responses are matched by id. Pings
+/// handle. Only requests for transactions disappear silently, because their responses are matched by id. Pings
 /// always pass.
 @NullMarked
 package dev.rensa.node.lab;

@@ -23,9 +23,9 @@ public final class ChainExport {
     private ChainExport() {}
 
     /**
-     * Exports. The file appears under its name once it is whole and on the medium.
+     * Exports the chain. The file appears under its name once it is complete and on disk.
      *
-     * @throws MaintenanceException if the node does not have every block, the file exists already, or cannot be written
+     * @throws MaintenanceException if the node does not have every block, the file already exists, or cannot be written
      */
     public static void run(ChainView chain, Path file, ProgressBar progress) {
         if (chain.baseHeight() > 0) {
@@ -57,7 +57,7 @@ public final class ChainExport {
         progress.say("Exported " + head.height() + " blocks to " + file + "; the last one is " + head.hash() + ".");
     }
 
-    /** Whatever ends an export, nothing stays of a file that did not get its name. */
+    /** Deletes the temporary file if the export does not complete. */
     private record Unfinished(Path file) implements AutoCloseable {
         @Override
         public void close() throws IOException {

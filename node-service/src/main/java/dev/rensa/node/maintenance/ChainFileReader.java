@@ -22,7 +22,7 @@ final class ChainFileReader {
     private final BlockHash lastHash;
     private long height;
 
-    /** A block as it stands in the file; its header is decoded, its body is not. */
+    /** A block in the file; its header is decoded, its body is not. */
     static final class RawBlock {
         private final BlockHeader header;
         private final BlockHash hash;
@@ -81,7 +81,7 @@ final class ChainFileReader {
         return lastHash;
     }
 
-    /** The next block; null behind the last one, once the checksum over everything has been found right. */
+    /** The next block; null after the last one, once the checksum over everything has been found right. */
     @Nullable
     RawBlock next() {
         if (height == lastHeight) {

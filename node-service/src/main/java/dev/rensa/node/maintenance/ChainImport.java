@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChainImport {
     private static final int BUFFER_BYTES = 1 << 20;
 
-    /** Blocks between two syncs of the disk: a loss of power costs importing that many once more. */
+    /** Blocks between two syncs of the disk: a power loss costs importing that many once more. */
     private static final int BLOCKS_A_SYNC = 1_000;
 
     private final Chain chain;
@@ -39,7 +39,7 @@ public final class ChainImport {
     /**
      * Prepares an import.
      *
-     * @param persist returns once everything that was stored is on the medium
+     * @param persist returns once everything that was stored is on disk
      */
     public ChainImport(Chain chain, Runnable persist, InstantSource clock, ProgressBar progress) {
         this.chain = chain;
@@ -49,10 +49,10 @@ public final class ChainImport {
     }
 
     /**
-     * Imports.
+     * Imports a file.
      *
-     * @throws MaintenanceException if the file is another network's or damaged, or a block of it breaks a rule; what stands
-     *     before that is kept
+     * @throws MaintenanceException if the file is another network's or damaged, or a block of it breaks a rule; earlier
+     *     blocks are kept
      */
     public void run(Path file) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
@@ -98,7 +98,7 @@ public final class ChainImport {
                 && chain.canonicalHash(height).filter(raw.hash()::equals).isPresent();
     }
 
-    /** Away from the chain: from any thread. */
+    /** Runs the checks that do not need the chain, on any thread. */
     private Checked check(RawBlock raw) {
         Block block;
         try {
@@ -121,7 +121,7 @@ public final class ChainImport {
             throw refused(block.height(), block.hash(), rejection.toString());
         }
         while (!chain.advance().isEmpty()) {
-            // A long way from a branch of our own to the file's is gone in steps.
+            // A long reorganisation to the file's branch takes several steps.
         }
         taken++;
         progress.at("blocks", block.height(), total);

@@ -17,22 +17,22 @@ import org.jspecify.annotations.Nullable;
  * their signatures checked.
  */
 final class OrderedPipeline {
-    /** Things that are under way at once. */
+    /** Maximum number of items in progress. */
     private static final int MAX_AHEAD = 64;
 
-    /** Weight of what is under way at once, 64 MiB; one thing alone may pass it. */
+    /** Maximum size of the items in progress: 64 MiB. A single item may exceed it. */
     private static final long MAX_BYTES_AHEAD = 64L << 20;
 
     private OrderedPipeline() {}
 
-    /** Something to prepare, which takes about so many bytes. */
+    /** An item to prepare, with its approximate size in bytes. */
     record Item<T>(T value, long bytes) {}
 
     private record Prepared<T>(Future<T> future, long bytes) {}
 
     /**
-     * Runs until the source has no more. What goes wrong anywhere is thrown here, once everything that stands before it was
-     * handed on.
+     * Runs until the source is exhausted. A failure in any stage is thrown here, after all earlier items were
+     * delivered.
      *
      * @param source asked on the calling thread; null at its end
      * @param preparation run on all cores

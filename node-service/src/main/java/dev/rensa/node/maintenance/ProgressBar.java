@@ -56,13 +56,13 @@ public final class ProgressBar implements AuditProgress {
         }
     }
 
-    /** Says a sentence of its own, below what was drawn. */
+    /** Prints a line below the progress bar. */
     void say(String sentence) {
         finish();
         out.println(sentence);
     }
 
-    /** Draws the last state of the step under way and ends its line. */
+    /** Draws the last state of the step in progress and ends its line. */
     void finish() {
         if (step != null) {
             draw(nanoClock.getAsLong());

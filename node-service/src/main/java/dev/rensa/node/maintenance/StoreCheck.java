@@ -39,10 +39,10 @@ public final class StoreCheck {
     }
 
     /**
-     * Checks.
+     * Checks the store.
      *
-     * @param scratch a directory that is created and deleted again; it takes about as much room as the store without its
-     *     blocks
+     * @param scratch a directory that is created and deleted again; it takes about as much room as the store without
+     *     its blocks
      * @throws MaintenanceException with the first inconsistency
      */
     public void run(RocksStorage storage, Path scratch) {
@@ -93,7 +93,9 @@ public final class StoreCheck {
                 + " accounts; signatures " + (signatures ? "checked." : "not checked (--signatures checks them too)."));
     }
 
-    /** The next height to read. A block weighs what it may weigh at most, as it is not known before it is read. */
+    /**
+     * The next height to read. Each block counts with the maximum size, because its size is unknown until it is read.
+     */
     private OrderedPipeline.@Nullable Item<Long> next(ChainAudit audit) {
         return read == audit.headHeight() ? null : new OrderedPipeline.Item<>(++read, genesis.maxBlockBytes());
     }

@@ -10,7 +10,7 @@ sealed interface AdmissionPlan {
     record Refuse(Rejection rejection) implements AdmissionPlan {}
 
     /**
-     * It can be taken.
+     * It can be accepted.
      *
      * @param queue its sender's, possibly a new one
      * @param replaced the one whose nonce it takes

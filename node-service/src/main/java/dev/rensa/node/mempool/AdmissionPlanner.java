@@ -25,7 +25,7 @@ final class AdmissionPlanner {
         this.rules = new AdmissionRules(chain, limits);
     }
 
-    /** What needs no look at those that wait, but for whether it is one of them. From any thread. */
+    /** The checks that do not depend on waiting transactions, and the check for a duplicate. From any thread. */
     Optional<Rejection> precheck(Transaction transaction, @Nullable SenderQueue queue) {
         if (index.find(transaction.id()) != null) {
             return Optional.of(alreadyKnown(transaction));
@@ -39,7 +39,7 @@ final class AdmissionPlanner {
                         rules.checkFunds(transaction, account, account.balance().mon()));
     }
 
-    /** Judges an offer whose signature holds and that does not wait here. Writer thread only. */
+    /** Validates an offer whose signature holds and that does not wait here. Writer thread only. */
     AdmissionPlan plan(Transaction transaction, SenderQueue queue) {
         PooledTransaction replaced = queue.get(transaction.nonce());
         Optional<Rejection> refusal = rules.checkForm(transaction)
@@ -52,7 +52,7 @@ final class AdmissionPlanner {
                 .orElseGet(() -> planRoom(transaction, queue, replaced));
     }
 
-    /** Least fee with which a transaction of this size is taken while there is no room. */
+    /** The minimum fee for a transaction of this size while the mempool is full. */
     long feeToEnter(int size) {
         return index.size() == 0
                 ? rules.minimumFee().mon()
@@ -76,7 +76,10 @@ final class AdmissionPlanner {
                         : rejection);
     }
 
-    /** Makes room a sender and in bytes with what is worth less, always a sender's last nonce first. */
+    /**
+     * Plans evictions of cheaper transactions for the sender and size limits. A sender's highest nonce always goes
+     * first.
+     */
     private AdmissionPlan planRoom(Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced) {
         long freed = replaced == null ? 0 : replaced.transaction().size();
         EvictionPlan room =

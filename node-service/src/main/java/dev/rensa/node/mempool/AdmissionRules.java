@@ -29,7 +29,7 @@ final class AdmissionRules {
         return minimumFee;
     }
 
-    /** What the transaction says of itself, against the network and the head. */
+    /** Checks the transaction's fields against the network and the head. */
     Optional<Rejection> checkForm(Transaction transaction) {
         if (transaction.networkId() != networkId) {
             return reject(
@@ -52,7 +52,7 @@ final class AdmissionRules {
         return Optional.empty();
     }
 
-    /** The transaction's place among its sender's. */
+    /** Checks the nonce against the sender's account. */
     Optional<Rejection> checkNonce(Transaction transaction, Account account) {
         long next = account.nextNonce();
         if (transaction.nonce() < next) {
@@ -88,7 +88,7 @@ final class AdmissionRules {
                         + " that pending transactions spend");
     }
 
-    /** The offer must be a tenth dearer than what it replaces, and at least by 1 mon: replacing must cost something. */
+    /** A replacement must pay 10% more, and at least 1 mon more, so that replacing is not free. */
     static Optional<Rejection> checkReplacement(Transaction offered, Transaction present) {
         long fee = present.fee().mon();
         long increase = Math.max(1, Math.ceilDiv(fee, 10));

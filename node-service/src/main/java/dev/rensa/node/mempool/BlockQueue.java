@@ -11,7 +11,7 @@ package dev.rensa.node.mempool;
  */
 public record BlockQueue(int ahead, long bytesAhead, long blocks, boolean orMore) {
 
-    /** Waiting transactions that are walked over at most, a millisecond: whoever asks often asks for no more. */
+    /** Maximum number of transactions to scan, about one millisecond. It limits the cost of frequent requests. */
     static final int MAX_WALKED = 20_000;
 
     static BlockQueue of(PooledTransaction entry, Iterable<PooledTransaction> byFee, int blockBytes, int maxWalked) {

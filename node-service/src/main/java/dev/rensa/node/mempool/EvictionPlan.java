@@ -37,10 +37,10 @@ final class EvictionPlan {
     }
 
     /**
-     * Finds enough of them.
+     * Finds enough transactions to evict.
      *
      * @param lowestFeeFirst all that wait
-     * @return empty if the offer is not dear enough, or stands upon what would have to leave
+     * @return empty if the offer pays too little, or depends on a transaction that would be evicted
      */
     Optional<List<PooledTransaction>> complete(Iterable<PooledTransaction> lowestFeeFirst) {
         for (PooledTransaction lowest : lowestFeeFirst) {

@@ -12,15 +12,15 @@ import dev.rensa.protocol.money.Amount;
  */
 public record FeeEstimate(int blocks, long feePerKib, Amount transferFee, Basis basis) {
 
-    /** What an estimate rests upon. */
+    /** The basis of an estimate. */
     public enum Basis {
         /** Nothing competes for the room: the genesis' minimum. */
         MINIMUM,
-        /** What waits pays more and fills these blocks. */
+        /** Waiting transactions with higher fees fill these blocks. */
         MEMPOOL,
-        /** As many blocks of late were full, and this is what one had to be above. */
+        /** This many recent blocks were full, and the estimate exceeds the fee that they required. */
         RECENT_BLOCKS,
-        /** The mempool is full: less is not taken. */
+        /** The mempool is full and rejects lower fees. */
         ENTRY
     }
 }

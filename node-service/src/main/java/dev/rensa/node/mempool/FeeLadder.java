@@ -31,7 +31,7 @@ final class FeeLadder {
      * One estimate for each of {@link #TARGETS}.
      *
      * @param minimum by genesis
-     * @param entry what the smallest transaction must pay to be taken at the moment
+     * @param entry what the smallest transaction must pay to be accepted at the moment
      */
     List<FeeEstimate> estimate(Amount minimum, Amount entry) {
         List<FeeEstimate> estimates = new ArrayList<>();

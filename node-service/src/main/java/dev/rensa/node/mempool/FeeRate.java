@@ -18,7 +18,7 @@ final class FeeRate {
         return fee <= Long.MAX_VALUE / UNIT_BYTES ? fee * UNIT_BYTES / size : Long.MAX_VALUE;
     }
 
-    /** The least fee with which a transaction of this size is above the rate; at most 2⁶³ − 1 mon. */
+    /** The minimum fee with which a transaction of this size is above the rate; at most 2⁶³ − 1 mon. */
     static long feeAbove(long rate, int size) {
         if (rate >= Long.MAX_VALUE / Transaction.MAX_BYTES) {
             return Long.MAX_VALUE;

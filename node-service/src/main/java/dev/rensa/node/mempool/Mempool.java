@@ -37,10 +37,10 @@ public final class Mempool {
     private final RecentBlocks recentBlocks;
     private final FeeLadder ladder;
 
-    /** Promotions of the step under way, told once the step is done. */
+    /** Promotions of the step in progress, reported once the step is done. */
     private final Set<PooledTransaction> promoted = new LinkedHashSet<>();
 
-    /** Time of the step under way. */
+    /** Time of the step in progress. */
     private long nowMillis;
 
     private long nextSequence;
@@ -60,7 +60,7 @@ public final class Mempool {
     }
 
     /**
-     * Cheap checks before the dear one of the signature. From any thread, so the answer may be a block old;
+     * Cheap checks before the expensive one of the signature. From any thread, so the answer may be a block old;
      * {@link #admit} checks again.
      */
     public Optional<Rejection> precheck(Transaction transaction) {
@@ -86,7 +86,10 @@ public final class Mempool {
         return admission;
     }
 
-    /** What {@link #admit} would answer and do to others; nothing changes. The signature must have been checked. */
+    /**
+     * Returns the result and the evictions that {@link #admit} would cause, without changing anything. The signature
+     * must have been checked.
+     */
     public Trial tryOut(Transaction transaction) {
         if (contains(transaction.id())) {
             return Trial.of(new Admission.Known());
@@ -104,20 +107,20 @@ public final class Mempool {
         };
     }
 
-    /** Remembers for those who ask that a transaction was offered and not taken. */
+    /** Records a rejection, so that it can be explained later. */
     public void noteRefusal(TransactionId id, Rejection rejection, long now) {
         fates.add(id, new Fate(rejection, false, now, Optional.empty()));
     }
 
     /**
-     * Follows the chain. Must be called for every change before anything else is admitted. Mined transactions leave, and
-     * so do those in conflict with them or past their last height; abandoned ones return, oldest first; what has its
-     * nonce and its funds now becomes pending. The cost grows with the change, not with the mempool.
+     * Follows the chain. Must be called for every change before anything else is admitted. Mined transactions leave,
+     * and so do those in conflict with them or past their last height; undone ones return, oldest first; queued ones
+     * that now have their nonce and funds become pending. The cost grows with the change, not with the mempool.
      */
     public void chainChanged(ChainChange change, long now) {
         beginStep(now);
         recentBlocks.follow(change);
-        // A node that catches up has an empty mempool: nothing is to be looked at for each of a million transactions.
+        // A node that catches up has an empty mempool, so skip the lookup of each mined transaction.
         FollowedChange followed =
                 senders.isEmpty() && change.disconnected().isEmpty() ? FollowedChange.NONE : FollowedChange.of(change);
         for (PublicKey account : followed.accounts()) {
@@ -133,7 +136,7 @@ public final class Mempool {
         finishStep();
     }
 
-    /** The accounts were replaced as a whole by those behind another head: every sender is looked at anew. */
+    /** Checks every sender again after a snapshot has replaced all accounts. */
     public void baseInstalled(long now) {
         beginStep(now);
         List.copyOf(senders.values()).forEach(queue -> follow(queue, FollowedChange.NONE));
@@ -165,10 +168,10 @@ public final class Mempool {
     }
 
     /**
-     * A valid sequence on top of the head: at each step the one with the highest fee a byte among those that are next of
-     * their senders.
+     * A valid sequence on top of the head: at each step the one with the highest fee per byte among those that are next
+     * for their senders.
      *
-     * @param maxBytes most bytes of all together
+     * @param maxBytes maximum number of bytes of all together
      */
     public List<Transaction> select(int maxBytes) {
         selections++;
@@ -185,32 +188,32 @@ public final class Mempool {
         return findPooled(id).map(PooledTransaction::transaction);
     }
 
-    /** A transaction with what is known of its waiting. From any thread. */
+    /** A transaction with its mempool state. From any thread. */
     public Optional<PooledTransaction> findPooled(TransactionId id) {
         return Optional.ofNullable(index.find(id));
     }
 
-    /** The mempool in numbers. From any thread. */
+    /** Statistics of the mempool. From any thread. */
     public MempoolView view() {
         return view;
     }
 
-    /** What waits of a sender; empty when nothing does. From any thread. */
+    /** A summary of a sender's waiting transactions; empty if there are none. From any thread. */
     public Optional<SenderView> sender(PublicKey key) {
         return Optional.ofNullable(senders.get(key)).map(SenderQueue::view);
     }
 
-    /** A page of what waits. From any thread; changes meanwhile may show. */
+    /** A page of the mempool. From any thread; concurrent changes may be visible. */
     public PoolPage page(PageQuery query) {
         return pages.page(query);
     }
 
-    /** What became of a transaction that neither waits nor is mined, if it is remembered. From any thread. */
+    /** The outcome of a transaction that neither waits nor is mined, if it is remembered. From any thread. */
     public Optional<Fate> fate(TransactionId id) {
         return Optional.ofNullable(fates.find(id));
     }
 
-    /** Where a pending transaction stands in the order of fees, as far as 20,000 before it tell. From any thread. */
+    /** The position of a pending transaction in the fee order, counting at most 20,000 before it. From any thread. */
     public BlockQueue queueBefore(PooledTransaction entry) {
         return BlockQueue.of(entry, index.byFee().values(), chain.genesis().maxBlockBytes(), BlockQueue.MAX_WALKED);
     }
@@ -224,12 +227,12 @@ public final class Mempool {
         return limits;
     }
 
-    /** How many transactions have come and gone: it differs whenever what waits does. Writer thread only. */
+    /** Counts additions and removals, so it changes whenever the content does. Writer thread only. */
     public long changes() {
         return index.changes();
     }
 
-    /** Everything that waits, each sender's in order of nonce: offered again in this order all of it is taken. */
+    /** All waiting transactions, each sender's in nonce order. They are all accepted if offered again in this order. */
     public List<Transaction> snapshotForSaving() {
         return senders.values().stream()
                 .flatMap(queue -> queue.all().stream())
@@ -238,8 +241,8 @@ public final class Mempool {
     }
 
     /**
-     * Walks over everything that waits, each sender's in order of nonce, without a copy of it all. What comes or goes
-     * meanwhile may be met or not. Writer thread only, at any time.
+     * Walks over everything that waits, each sender's in order of nonce, without a copy of it all. Later changes may or
+     * may not be visible. Writer thread only, at any time.
      */
     public Iterator<Transaction> walk() {
         return senders.values().stream()
@@ -249,7 +252,7 @@ public final class Mempool {
     }
 
     /**
-     * Shows what waits, highest fee a byte first, until the visitor has enough. From any thread.
+     * Visits the waiting transactions, highest fee per byte first, until the visitor stops. From any thread.
      *
      * @return whether it saw all
      */
@@ -267,7 +270,7 @@ public final class Mempool {
         return present == null ? new SenderQueue(sender, chain.account(sender)) : present;
     }
 
-    /** Does what was planned and answers whether the transaction is pending. */
+    /** Does what was planned and returns whether the transaction is pending. */
     private boolean take(Transaction transaction, AdmissionPlan.Take plan) {
         for (PooledTransaction victim : plan.victims()) {
             if (victim == plan.beyondSenderLimit()) {

@@ -10,6 +10,6 @@ package dev.rensa.node.mempool;
  */
 public record MempoolLimits(long maxBytes, int maxPerSender, long maxNonceGap, long expiryMillis) {
 
-    /** 64 MiB, 20,000 a sender, at most 20,000 ahead, three hours. */
+    /** 64 MiB, 20,000 per sender, at most 20,000 ahead, three hours. */
     public static final MempoolLimits DEFAULT = new MempoolLimits(64L << 20, 20_000, 20_000, 3 * 60 * 60 * 1000L);
 }

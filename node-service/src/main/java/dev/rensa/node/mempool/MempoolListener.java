@@ -7,13 +7,13 @@ import dev.rensa.protocol.verdict.RejectionReason;
 public interface MempoolListener {
 
     /**
-     * A transaction was taken.
+     * A transaction was accepted.
      *
      * @param pending whether it is minable now
      */
     void admitted(Transaction transaction, boolean pending);
 
-    /** A transaction of an abandoned block waits again; unless it is told apart it counts as taken. */
+    /** A transaction was undone and waits again. By default it counts as admitted. */
     default void returned(Transaction transaction, boolean pending) {
         admitted(transaction, pending);
     }
@@ -24,7 +24,7 @@ public interface MempoolListener {
     /** A transaction left, and not because it was mined. */
     void evicted(Transaction transaction, RejectionReason reason);
 
-    /** A transaction left since another one took its nonce; unless it is told apart it counts as evicted. */
+    /** A transaction was replaced by another with the same nonce. By default it counts as evicted. */
     default void replaced(Transaction transaction, Transaction by) {
         evicted(transaction, RejectionReason.REPLACED);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentMap;
  */
 final class MempoolPages {
 
-    /** A filter that few pass must not make one request walk over everything: the page then ends early. */
+    /** Ends a page early, so that a selective filter cannot make one request scan the whole mempool. */
     static final int MAX_LOOKED_AT = 100_000;
 
     private final PoolIndex index;

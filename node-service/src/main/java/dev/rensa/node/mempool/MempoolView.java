@@ -10,7 +10,7 @@ import dev.rensa.protocol.transaction.Transaction;
  * @param queued transactions that wait for an earlier nonce or for funds
  * @param bytes size of all of them
  * @param maxBytes the limit on that size
- * @param minimumFee least fee at which the smallest transaction would be accepted now
+ * @param minimumFee minimum fee at which the smallest transaction would be accepted now
  */
 public record MempoolView(int pending, int queued, long bytes, long maxBytes, Amount minimumFee) {
 
@@ -19,7 +19,7 @@ public record MempoolView(int pending, int queued, long bytes, long maxBytes, Am
         return bytes + Transaction.MIN_BYTES > maxBytes;
     }
 
-    /** What a transaction must pay to be taken, in mon per 1,024 bytes; 0 while there is room. */
+    /** What a transaction must pay to be accepted, in mon per 1,024 bytes; 0 while there is room. */
     public long minimumFeePerKib() {
         return isFull() ? FeeRate.of(minimumFee.mon(), Transaction.MIN_BYTES) : 0;
     }

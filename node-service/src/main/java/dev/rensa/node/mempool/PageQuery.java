@@ -18,17 +18,17 @@ public record PageQuery(
 
     /** The order of a page. */
     public enum Order {
-        /** Highest fee a byte first. */
+        /** Highest fee per byte first. */
         FEE,
         /** In order of arrival. */
         ARRIVAL
     }
 
     /**
-     * A place in an order: it stays where it is when the transaction that stood there leaves.
+     * A position in an order. It stays valid when its transaction leaves.
      *
      * @param key sequence of arrival or, of one sender, the nonce
-     * @param feeRate in order of fee alone
+     * @param feeRate used only for the fee order
      */
     public record Cursor(long key, OptionalLong feeRate) {}
 }

@@ -35,7 +35,7 @@ public final class PooledTransaction extends FeePosition {
         return feeRate();
     }
 
-    /** What a transaction pays that need not wait here, in mon per 1,024 bytes. */
+    /** The fee rate of any transaction, in mon per 1,024 bytes. */
     public static long feePerKib(Transaction transaction) {
         return FeeRate.of(transaction);
     }
@@ -51,7 +51,7 @@ public final class PooledTransaction extends FeePosition {
         return transaction.nonce() < missing ? OptionalLong.empty() : OptionalLong.of(missing);
     }
 
-    /** What a queued one waits for: an earlier nonce, or funds for what has it. */
+    /** What a queued one waits for: an earlier nonce, or funds for the transaction with that nonce. */
     public Optional<Waiting> waiting() {
         SenderView view = queue.view();
         long missing = view.pendingNextNonce();
@@ -69,7 +69,7 @@ public final class PooledTransaction extends FeePosition {
      * What a queued transaction waits for.
      *
      * @param nonce the sender's lowest nonce that is not minable
-     * @param availableMon what the balance leaves behind everything pending
+     * @param availableMon the balance after all pending transactions
      * @param neededMon amount and fee of the transaction with that nonce, which the balance does not cover; empty when
      *     there is no such transaction
      */

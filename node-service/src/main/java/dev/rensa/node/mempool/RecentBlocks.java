@@ -13,7 +13,7 @@ final class RecentBlocks {
     /** The longest wait that is estimated. */
     static final int MAX_BLOCKS = 20;
 
-    /** A block counts as full from here on: what is left is room for odd sizes. */
+    /** A block counts as full at this share, because transactions rarely fill it exactly. */
     private static final double FULL_SHARE = 0.95;
 
     private final int capacityBytes;

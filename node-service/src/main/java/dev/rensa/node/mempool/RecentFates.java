@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentFates {
 
-    /** Transactions that left; some 6 MB. */
+    /** Transactions that left; about 6 MB. */
     static final int MAX_LEFT = 20_000;
 
-    /** Transactions that were refused; some 4 MB. */
+    /** Transactions that were refused; about 4 MB. */
     static final int MAX_REFUSED = 10_000;
 
     private record Entry(TransactionId id, Fate fate) {}
@@ -28,7 +28,7 @@ final class RecentFates {
     void add(TransactionId id, Fate fate) {
         Fate known = fates.get(id);
         if (!fate.waited() && known != null && known.waited()) {
-            // That it is refused when it is offered again tells less than why it left.
+            // The reason why it left is more useful than a later rejection.
             return;
         }
         fates.put(id, fate);

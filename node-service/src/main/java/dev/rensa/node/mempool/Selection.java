@@ -63,7 +63,7 @@ final class Selection {
         return entry.nonce() == queue.selectionNext && entry.nonce() < queue.pendingEnd();
     }
 
-    /** Takes one that is next of its sender, unless there is no room: then nothing more of that sender can follow. */
+    /** Selects a sender's next transaction. If it does not fit, no later transaction of that sender can be selected. */
     private void take(PooledTransaction entry) {
         if (entry.transaction().size() > roomBytes) {
             misfits++;

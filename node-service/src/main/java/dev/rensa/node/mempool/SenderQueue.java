@@ -24,7 +24,7 @@ final class SenderQueue {
     private final ConcurrentSkipListMap<Long, PooledTransaction> entries = new ConcurrentSkipListMap<>();
     private Account account;
 
-    /** Kept, since a skip list has to count. */
+    /** Cached, because computing the size of a skip list is expensive. */
     private int size;
 
     /** Lowest nonce that is not pending. */
@@ -100,8 +100,8 @@ final class SenderQueue {
     }
 
     /**
-     * What the balance leaves for a transaction at a nonce beside all others that are pending, in mon. So a replacement
-     * never costs those behind it their place, and asking is cheap however many there are.
+     * The balance available to the transaction with this nonce after all other pending ones, in mon. A replacement
+     * therefore never displaces later transactions, and the check stays cheap for a long queue.
      */
     long availableAt(long nonce) {
         long available = account.balance().mon() - pendingCost;
@@ -125,7 +125,7 @@ final class SenderQueue {
         return replaced;
     }
 
-    /** Lets one go; those behind it are no longer pending. {@link #settle} must follow. */
+    /** Removes a transaction; later ones are no longer pending. {@link #settle} must follow. */
     void remove(PooledTransaction entry) {
         while (entry.nonce() < pendingEnd) {
             demoteLast();
@@ -136,14 +136,14 @@ final class SenderQueue {
     }
 
     /**
-     * Takes over the account's state at a new head and lets go of what it made obsolete.
+     * Updates the account for a new head and removes obsolete transactions.
      *
      * @return transactions below the account's next nonce: mined, or in conflict with mined ones
      */
     List<PooledTransaction> advance(Account newAccount) {
         List<PooledTransaction> obsolete = new ArrayList<>();
         if (newAccount.nextNonce() < account.nextNonce()) {
-            // A reorganisation took back what the pending ones stand upon: count again from the new beginning.
+            // A reorganisation undid transactions that the pending ones depend on. Recount from the new nonce.
             pendingEnd = newAccount.nextNonce();
             pendingCost = 0;
         }
@@ -161,9 +161,9 @@ final class SenderQueue {
     }
 
     /**
-     * Makes pending what is contiguous and covered, and no more.
+     * Marks exactly the contiguous, covered transactions as pending.
      *
-     * @param promoted hears of each that was not pending when this was last called
+     * @param promoted receives each one that was not pending when this was last called
      */
     void settle(Consumer<PooledTransaction> promoted) {
         while (pendingCost > account.balance().mon()) {

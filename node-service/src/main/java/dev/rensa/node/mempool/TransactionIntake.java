@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The entrance of the mempool for transactions of clients and peers: cheap checks, then signatures away from the writer thread,
- * then admission in order.
+ * The entrance of the mempool for transactions of clients and peers: cheap checks, then signatures off the writer
+ * thread, then admission in order.
  */
 public final class TransactionIntake {
 
@@ -26,9 +26,9 @@ public final class TransactionIntake {
     private final InstantSource clock;
 
     /**
-     * What the cheap checks said.
+     * The results of the cheap checks.
      *
-     * @param early an answer a transaction, empty for those whose signatures are to be checked
+     * @param early an answer per transaction, empty for those whose signatures are to be checked
      */
     private record Prechecked(List<Optional<Admission>> early, List<Transaction> unchecked) {}
 
@@ -42,7 +42,7 @@ public final class TransactionIntake {
     /**
      * Offers transactions.
      *
-     * @param whenDone called once with one answer a transaction in the same order, within this call or later
+     * @param whenDone called once with one answer per transaction in the same order, within this call or later
      */
     public void offer(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         Prechecked prechecked = precheck(transactions);
@@ -56,8 +56,8 @@ public final class TransactionIntake {
     }
 
     /**
-     * The same for what peers send: the cheap checks are made away from the writer too, for they may read accounts from
-     * the disk. It answers after this call.
+     * The same for what peers send: the cheap checks are made off the writer thread too, because they may read accounts
+     * from the disk. It answers after this call.
      */
     public void offerAside(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         checks.check(
@@ -90,7 +90,7 @@ public final class TransactionIntake {
         } catch (StorageException e) {
             throw e;
         } catch (RuntimeException e) {
-            // A mistake of ours must not leave those waiting who were promised an answer.
+            // A bug must not leave callers waiting for a result.
             whenDone.accept(Collections.nCopies(transactions.size(), FAILED));
             throw e;
         }
@@ -113,7 +113,7 @@ public final class TransactionIntake {
     }
 
     /**
-     * Judges a transaction and takes nothing.
+     * Validates a transaction without adding it.
      *
      * @param whenDone called once, within this call or later
      */
@@ -138,7 +138,7 @@ public final class TransactionIntake {
         }
     }
 
-    /** Whoever asks later why a transaction is not mined shall hear of its refusal. */
+    /** Records a rejection, so that it can be explained later. */
     private List<Admission> noted(List<Transaction> transactions, List<Admission> admissions) {
         for (int i = 0; i < admissions.size(); i++) {
             if (admissions.get(i) instanceof Admission.Refused(Rejection rejection)) {

@@ -10,10 +10,11 @@ public final class BlockAssembler {
     private BlockAssembler() {}
 
     /**
-     * Fills a block with what pays best. To be called on the writer thread, so that head and mempool are of one moment.
+     * Fills a block with the highest-paying transactions. To be called on the writer thread, so that head and mempool
+     * are consistent.
      *
      * @param template what the chain asks of the header
-     * @param maxBlockBytes most bytes of transactions, from the genesis
+     * @param maxBlockBytes maximum number of bytes of transactions, from the genesis
      * @param miner the account that receives subsidy and fees
      */
     public static BlockDraft draft(HeaderTemplate template, int maxBlockBytes, Mempool mempool, PublicKey miner) {

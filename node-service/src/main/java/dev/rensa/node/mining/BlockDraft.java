@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param template the required header fields
  * @param transactions in the order in which they are applied
- * @param maxBlockBytes most bytes of transactions, from the genesis
+ * @param maxBlockBytes maximum number of bytes of transactions, from the genesis
  * @param miner the account that receives subsidy and fees
  */
 public record BlockDraft(HeaderTemplate template, List<Transaction> transactions, int maxBlockBytes, PublicKey miner) {

@@ -11,7 +11,9 @@ public final class HashBudget {
     /** Longest time whose hashes can be spent at once: a fifth of a second. */
     public static final long MAX_SAVED_NANOS = 200_000_000L;
 
-    /** Highest cap; the hashes of {@link #MAX_SAVED_NANOS} at this rate, counted in nanoseconds, just fit into a long. */
+    /**
+     * Highest cap; the hashes of {@link #MAX_SAVED_NANOS} at this rate, counted in nanoseconds, just fit into a long.
+     */
     public static final long MAX_HASHES_PER_SECOND = 40_000_000_000L;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;

@@ -8,10 +8,10 @@ public final class MinerSwitch {
 
     private boolean on;
 
-    /** When a rest for a time ends; empty where it lasts until somebody ends it. */
+    /** The end of a timed pause; empty for an indefinite one. */
     private OptionalLong untilNanos = OptionalLong.empty();
 
-    /** A switch as it is at the start. */
+    /** Creates the switch in its initial state. */
     public MinerSwitch(boolean on) {
         this.on = on;
     }
@@ -24,13 +24,13 @@ public final class MinerSwitch {
         return on;
     }
 
-    /** From now on, or no more until somebody says otherwise. */
+    /** Turns the miner on or off indefinitely. */
     public synchronized void turn(boolean toOn) {
         on = toOn;
         untilNanos = OptionalLong.empty();
     }
 
-    /** Off for a time, counted from now; one that is off without an end stays so. */
+    /** Pauses the miner for a time. A miner that is off indefinitely stays off. */
     public synchronized void rest(Duration time, long nowNanos) {
         if (isOn(nowNanos) || untilNanos.isPresent()) {
             on = false;

@@ -12,7 +12,9 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
-/** Looks for a nonce with which a header's double SHA-256 is at most its target. Pure arithmetic: no clock, no threads. */
+/**
+ * Looks for a nonce with which a header's double SHA-256 is at most its target. Pure arithmetic: no clock, no threads.
+ */
 public final class NonceSearch {
 
     private static final int HASH_BYTES = 32;

@@ -37,7 +37,7 @@ final class AddressCodec {
         return host;
     }
 
-    /** A u16 length and a host in its one canonical spelling; empty where none is told. */
+    /** A u16 length and a host in its one canonical spelling; empty if none is given. */
     static String readHostOrEmpty(ByteReader reader) {
         String host = new String(reader.readSized16(PeerAddress.MAX_HOST_LENGTH), StandardCharsets.ISO_8859_1);
         if (!host.equals(host.toLowerCase(Locale.ROOT))) {

@@ -37,7 +37,7 @@ public final class AddressGroups {
     }
 
     /**
-     * Who probably decides about the machine at an address: the host itself in a private network, whose machines are the
+     * The probable owner of the machine at an address: the host itself in a private network, whose machines are the
      * operator's own, and the group of a public one.
      */
     public static String ownerOf(String host) {
@@ -61,10 +61,10 @@ public final class AddressGroups {
     }
 
     /**
-     * Whether an address can mean anything to somebody else: it is none that means "all" or "on this cable", and one that
-     * means "this machine" only to whoever is on that machine too.
+     * Whether an address is meaningful to another node. Wildcard and link-local addresses never are. A loopback address
+     * is meaningful only on the same machine.
      *
-     * @param host where the one who tells or is told sits
+     * @param host the host of the peer that sends or receives the address
      */
     public static boolean mayTell(PeerAddress address, String host) {
         InetAddress literal;

@@ -18,22 +18,25 @@ import java.util.function.Supplier;
  */
 public final class AnswersInOrder {
 
-    /** Questions of one kind of one peer that wait: more than an honest peer has open. */
+    /** Requests of one kind of one peer that wait: more than an honest peer has open. */
     static final int MAX_WAITING = 8;
 
-    /** Pause before a peer that has not taken its last answer yet is looked at again. */
+    /** Pause before a peer that has not read its last answer yet is checked again. */
     static final long RETRY_MILLIS = 20;
 
     /** Pause before an answer is made again that the link refused: it did work for nothing. */
     static final long REFUSED_MILLIS = 100;
 
-    /** What a link may still hold when the next answer is put behind it, so that it never runs dry. */
+    /** The next response is queued when the link holds at most this many bytes, so that the link stays busy. */
     static final long LINK_LOW_BYTES = 256 << 10;
 
-    /** Bytes of all answers that are being sent; beyond it answers are short, so that who takes nothing starves nobody. */
+    /**
+     * The total size of responses being sent. Above it, responses are short, so a peer that does not read cannot starve
+     * others.
+     */
     static final long MAX_SENDING_BYTES = 32L << 20;
 
-    /** What a short answer is filled to. The first of what was asked for is there, however large. */
+    /** The target size of a short response. The first requested item is always included. */
     public static final int SHORT_FILL_BYTES = 256 << 10;
 
     private final Timers timers;
@@ -46,7 +49,7 @@ public final class AnswersInOrder {
     @FunctionalInterface
     public interface Answerer {
         /**
-         * The answer, away from the writer; empty where the question deserves none.
+         * The answer, off the writer thread; empty where the request deserves none.
          *
          * @param briefly whether it should be filled to {@link #SHORT_FILL_BYTES} only, if it can be
          */
@@ -66,14 +69,14 @@ public final class AnswersInOrder {
      */
     public record Served(boolean sent, long bytes) {}
 
-    /** A peer whose questions are not all answered, or that has not taken the last answer. */
+    /** A peer whose requests are not all answered, or that has not read the last answer. */
     private static final class Customer {
         private final PeerLink link;
         private final Deque<Message> questions = new ArrayDeque<>();
         private boolean busy;
         private long sendingBytes;
 
-        /** Whether the link took the last answer not: it is not made again before there may be room. */
+        /** Whether the link refused the last response. It is rebuilt only when there may be room. */
         private boolean refused;
 
         Customer(PeerLink link) {
@@ -95,9 +98,9 @@ public final class AnswersInOrder {
     }
 
     /**
-     * Answers a question when it is its turn and the link takes it.
+     * Answers a request when it is its turn and the link takes it.
      *
-     * @param alike with which of the peer's questions it shares a bound
+     * @param alike with which of the peer's requests it shares a bound
      * @return false if {@link #MAX_WAITING} of those wait already
      */
     public boolean offer(PeerLink link, Message question, Predicate<Message> alike) {
@@ -112,7 +115,7 @@ public final class AnswersInOrder {
         return true;
     }
 
-    /** Ends the connection of who asks more at once than an honest peer does. */
+    /** Disconnects a peer that has more open requests than an honest peer would. */
     public static void refuse(PeerLink link) {
         link.disconnect(
                 new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent too many concurrent requests"));
@@ -143,7 +146,7 @@ public final class AnswersInOrder {
         worker.compute(() -> answer(customer.link, question, briefly), served -> served(customer, served));
     }
 
-    /** Runs away from the writer. */
+    /** Runs off the writer thread. */
     private Served answer(PeerLink link, Message question, boolean briefly) {
         return answerer.answer(link, question, briefly)
                 .map(answer -> new Served(link.send(answer), MessageCodec.expectedBytes(answer)))

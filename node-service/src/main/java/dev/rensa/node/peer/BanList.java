@@ -14,13 +14,13 @@ import java.util.Map;
  */
 final class BanList {
 
-    /** Entries of each kind; the oldest makes room. */
+    /** Entries of each kind; the oldest is evicted. */
     static final int MAX_ENTRIES = 4_096;
 
     /** One bad handshake may be a stray client that mistook the port. */
     static final int BAD_HANDSHAKES_UNTIL_SLOWED = 5;
 
-    /** How often an address is let in that was slowed. */
+    /** How often a throttled address may connect. */
     static final long SLOWED_MILLIS = 10_000;
 
     private final InstantSource clock;
@@ -45,12 +45,15 @@ final class BanList {
         return until != null && clock.millis() < until;
     }
 
-    /** The score of a key that was proved: it outlives connections, or coming back would wipe it clean. */
+    /** The score of an authenticated key. It outlives connections, so reconnecting does not reset it. */
     synchronized MisbehaviourScore scoreOf(NodeKey key) {
         return scores.computeIfAbsent(key, _ -> new MisbehaviourScore());
     }
 
-    /** Notes a handshake that broke a rule; {@link #BAD_HANDSHAKES_UNTIL_SLOWED} within the time of a ban slow the address. */
+    /**
+     * Notes a handshake that broke a rule; {@link #BAD_HANDSHAKES_UNTIL_SLOWED} within the time of a ban slow the
+     * address.
+     */
     synchronized void badHandshake(String address) {
         if (InetAddress.ofLiteral(address).isLoopbackAddress()) {
             return;
@@ -61,7 +64,10 @@ final class BanList {
         addresses.put(address, new Strikes(count, now + banMillis, now + SLOWED_MILLIS));
     }
 
-    /** Whether somebody may come from there now; the next one after this, if the address is slowed, only later. */
+    /**
+     * Whether a connection from this address is allowed now. For a throttled address, this starts the next waiting
+     * period.
+     */
     synchronized boolean mayCome(String address) {
         Strikes strikes = addresses.get(address);
         long now = clock.millis();

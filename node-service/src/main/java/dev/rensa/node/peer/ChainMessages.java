@@ -21,7 +21,7 @@ final class ChainMessages {
     /** A block hash, the length of the body and its count of transactions. */
     private static final int EMPTY_BODY_BYTES = BlockHash.LENGTH + 2 * Integer.BYTES;
 
-    /** Most bytes of a body: a count and the transactions that any network may allow. */
+    /** Maximum number of bytes of a body: a count and the transactions that any network may allow. */
     private static final int MAX_BODY_BYTES = Integer.BYTES + Block.MAX_TRANSACTION_BYTES;
 
     static final BodyCodec<AnnounceTip> TIP = new BodyCodec<>(

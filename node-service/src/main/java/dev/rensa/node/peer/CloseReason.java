@@ -11,10 +11,12 @@ final class CloseReason {
     private final AtomicBoolean begun = new AtomicBoolean();
     private volatile @Nullable Rejection ours;
 
-    /** What the peer gave as its reason; known a little after its bytes came in, so maybe after the connection closed. */
+    /**
+     * What the peer gave as its reason; known a little after its bytes came in, so maybe after the connection closed.
+     */
     private volatile @Nullable Rejection theirs;
 
-    /** Begins it, unless it has begun. */
+    /** Starts closing, unless that has already begun. */
     boolean begin(Rejection reason) {
         boolean first = begun.compareAndSet(false, true);
         if (first) {

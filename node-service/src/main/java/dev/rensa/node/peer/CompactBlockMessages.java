@@ -87,7 +87,7 @@ final class CompactBlockMessages {
         return bytes;
     }
 
-    /** One order only, so that a place is named once and a message has one form. */
+    /** Requires ascending indexes, so that each appears once and the encoding is canonical. */
     private static void requireAscending(int[] indexes, int end) {
         int last = -1;
         for (int index : indexes) {

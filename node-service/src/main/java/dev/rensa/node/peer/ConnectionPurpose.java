@@ -4,6 +4,6 @@ package dev.rensa.node.peer;
 enum ConnectionPurpose {
     ACCEPTED,
     DIALED,
-    /** Dialled to learn who listens there, and closed as soon as that is proved. */
+    /** Dialled to learn which node listens there, and closed as soon as that is proved. */
     FEELER
 }

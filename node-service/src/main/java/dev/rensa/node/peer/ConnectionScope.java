@@ -82,8 +82,8 @@ record ConnectionScope(
     }
 
     /**
-     * Rule "Greeting" of docs/protocol-peers.md: same network and group, not ourselves, and known if only known nodes may
-     * come.
+     * P-7 and P-8 of docs/protocol-peers.md: same network and group, not ourselves, and known if only known nodes
+     * may come.
      */
     private Optional<Rejection> judge(Hello hello, PeerAddress remote) {
         if (!hello.network().equals(config.network())) {
@@ -104,10 +104,10 @@ record ConnectionScope(
     }
 
     /**
-     * Counts a stranger's bytes that break the protocol. To be of another network or version is no misdeed, and neither is
-     * to be dialled by mistake.
+     * Counts protocol violations by an unauthenticated peer. Another network, another version and being dialled by
+     * mistake are not violations.
      *
-     * @param came whether the stranger dialled this node
+     * @param came whether the connection is inbound
      */
     void noteRefusal(Rejection rejection, PeerAddress remote, boolean came) {
         RejectionReason reason = rejection.reason();

@@ -13,7 +13,7 @@ public final class EncodedBody {
     private final BlockHash block;
     private final byte[] transactions;
 
-    /** Takes the array without copying it; nobody may change it any more. */
+    /** Takes the array without copying it; it must not be modified afterwards. */
     public EncodedBody(BlockHash block, byte[] transactions) {
         this.block = block;
         this.transactions = transactions;

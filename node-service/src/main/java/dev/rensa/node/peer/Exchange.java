@@ -16,10 +16,10 @@ record Exchange(Kind kind, WorkCost cost, @Nullable FrameType question) {
         ANSWER
     }
 
-    /** Told without a question. */
+    /** An unsolicited message. */
     static final Exchange NOTICE = notice(WorkCost.USUAL);
 
-    /** Told without a question. */
+    /** An unsolicited message. */
     static Exchange notice(WorkCost cost) {
         return new Exchange(Kind.NOTICE, cost, null);
     }
@@ -29,12 +29,12 @@ record Exchange(Kind kind, WorkCost cost, @Nullable FrameType question) {
         return new Exchange(Kind.QUESTION, cost, null);
     }
 
-    /** Asks for something that always gets one answer, in the order of asking. */
+    /** Asks for something that always gets one answer, in request order. */
     static Exchange questionInOrder(WorkCost cost) {
         return new Exchange(Kind.QUESTION_IN_ORDER, cost, null);
     }
 
-    /** May come only because this question was asked. */
+    /** A response that is allowed only after this request. */
     static Exchange answerTo(FrameType question) {
         return new Exchange(Kind.ANSWER, WorkCost.NONE, question);
     }

@@ -43,12 +43,12 @@ final class FrameBuffer {
         this.gate = gate;
     }
 
-    /** From now on any type may come. Before, nothing long is accepted from a stranger. */
+    /** Allows all frame types. Until then, large frames are rejected. */
     void endHandshake() {
         handshakeOnly = false;
     }
 
-    /** Bytes that have arrived of the payload under way; 0 between two. */
+    /** Bytes that have arrived of the payload in progress; 0 between two. */
     int arrivedBytes() {
         return payload == null ? 0 : payloadLength;
     }
@@ -58,7 +58,7 @@ final class FrameBuffer {
         return chunkPosition < chunk.length;
     }
 
-    /** Takes the next bytes of the stream, which the caller gives away. */
+    /** Takes the next bytes of the stream and their ownership. */
     void append(byte[] bytes) {
         if (!hasBufferedBytes()) {
             chunk = bytes;
@@ -74,7 +74,7 @@ final class FrameBuffer {
     /**
      * The next whole payload, null when more bytes must come first or the gate is shut.
      *
-     * @throws MalformedException if the stream is not one of frames, after which nothing more can be read from it
+     * @throws MalformedException if the stream contains an invalid frame, after which nothing more can be read from it
      */
     byte @Nullable [] next() {
         if (payload == null) {

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The number is the first byte of a payload. Numbers are never reused. Metrics are named after the constants.
  */
-@SuppressWarnings("ImmutableEnumChecker") // Its functions keep nothing.
+@SuppressWarnings("ImmutableEnumChecker") // Its functions are stateless.
 enum FrameType {
     HELLO(1, Hello.MAX_BYTES),
     PROOF(2, Signature.LENGTH),
@@ -68,7 +68,7 @@ enum FrameType {
     /** A body is read from disk for each hash of 32 bytes. */
     GET_BODIES(
             51, ChainMessages.BODIES_QUESTION, list(MAX_BODIES, Bytes32.LENGTH), questionInOrder(new WorkCost(4, 256))),
-    /** Beside the transactions: the count of bodies, and what stands before the last body. */
+    /** The limit adds the body count and the data before the last body to the size of the transactions. */
     BODIES(
             52,
             ChainMessages.BODIES,
@@ -180,7 +180,7 @@ enum FrameType {
         return codec;
     }
 
-    /** What it costs to deal with it. */
+    /** The cost of processing it. */
     WorkCost cost() {
         return exchange.cost();
     }
@@ -193,7 +193,7 @@ enum FrameType {
     /**
      * Longest payload of this type on a network whose blocks have at most so many bytes of transactions.
      *
-     * @param maxBlockBytes most bytes of transactions a block
+     * @param maxBlockBytes maximum number of bytes of transactions a block
      */
     int maximumBytes(int maxBlockBytes) {
         return TYPE_BYTES + limit.onNetwork(maxBlockBytes);
@@ -209,26 +209,26 @@ enum FrameType {
         return exchange.kind() == Exchange.Kind.QUESTION || isQuestionInOrder();
     }
 
-    /** Whether it asks for something that comes in the order of asking, so that no answer may be missing. */
+    /** Whether it asks for something that comes in request order, so that no answer may be missing. */
     boolean isQuestionInOrder() {
         return exchange.kind() == Exchange.Kind.QUESTION_IN_ORDER;
     }
 
-    /** Whether it may come only because somebody asked for it. */
+    /** Whether it is allowed only as a response to a request. */
     boolean isAnswer() {
         return exchange.kind() == Exchange.Kind.ANSWER;
     }
 
-    /** What answers it; null if it is no question. */
+    /** The response type; null if this is not a request. */
     @Nullable
     FrameType answer() {
         return ANSWERS.get(this);
     }
 
     /**
-     * Holds a declared length against this type's limit.
+     * Checks a declared length against this type's limit.
      *
-     * @throws MalformedException if it is beyond
+     * @throws MalformedException if it exceeds the limit
      */
     void requireLength(int length) {
         if (length > maximumBytes()) {

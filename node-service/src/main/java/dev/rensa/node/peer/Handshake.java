@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Handshake {
 
     /**
-     * What a payload led to.
+     * The result of processing a payload.
      *
      * @param replies to send, in order
      * @param refusal why the connection ends; said in a goodbye after the replies
@@ -68,7 +68,7 @@ final class Handshake {
     private boolean proven;
 
     /**
-     * Starts one.
+     * Starts a handshake.
      *
      * @param dialed whether this side made the connection
      * @param binding what is unique to the TLS session, the same on both sides; empty without TLS
@@ -100,7 +100,7 @@ final class Handshake {
         return payload(FrameType.WELCOME, new byte[0]);
     }
 
-    /** What the other side said of itself; null before it did. */
+    /** The peer's hello; null until it arrives. */
     @Nullable
     Hello their() {
         return their;

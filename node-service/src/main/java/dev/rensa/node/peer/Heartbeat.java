@@ -15,12 +15,12 @@ final class Heartbeat {
     /** At most one ping in this time is answered, so that a flood of pings does not become a flood of pongs. */
     private static final long MIN_ANSWER_NANOS = 100_000_000;
 
-    /** Who is in the way of others is noticed about this soon. */
+    /** A peer that blocks others is detected within about this time. */
     private static final int MAX_CHECK_MILLIS = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** A ping that may have been on its way for longer says too little about the time at the peer's. */
+    /** With a higher latency, a ping is too imprecise to measure the peer's clock. */
     private static final double MAX_CLOCK_LATENCY_MILLIS = 2_000;
 
     private final InstantSource clock;
@@ -43,7 +43,7 @@ final class Heartbeat {
         this.lastAnsweredNanos = now - MIN_ANSWER_NANOS;
     }
 
-    /** How often to ask the questions below: a few times in an interval. */
+    /** How often to run the checks below: a few times per interval. */
     static long checkMillis(PeerLimits limits) {
         return Math.clamp(limits.pingIntervalMillis() / 3, 1, MAX_CHECK_MILLIS);
     }
@@ -86,12 +86,15 @@ final class Heartbeat {
         return System.nanoTime() - lastHeardNanos > silenceNanos;
     }
 
-    /** Whether a queue that stands still for so long means a peer that takes nothing any more. */
+    /** Whether a queue that stands still for so long means a peer that reads nothing any more. */
     boolean isStalled(long stalledNanos) {
         return stalledNanos > silenceNanos;
     }
 
-    /** Milliseconds by which the peer's clock is ahead of this node's; empty if it does not tell or the way is too slow. */
+    /**
+     * Milliseconds by which the peer's clock is ahead of this node's; empty if it sends no time or the latency is too
+     * high.
+     */
     OptionalLong clockAheadMillis() {
         double latency = latencyMillis;
         return latency < 0 || latency > MAX_CLOCK_LATENCY_MILLIS ? OptionalLong.empty() : peerClock.aheadMillis();

@@ -106,7 +106,7 @@ record Hello(
                 network, nodeKey, challenge, listenPort, listenHost, name, agent, new LocalTip(height, tip, work));
     }
 
-    /** Whether a text can stand as name or agent: at most 64 characters of printable ASCII. */
+    /** Whether a text is valid as name or agent: at most 64 characters of printable ASCII. */
     static boolean isText(String text) {
         return text.length() <= MAX_TEXT_LENGTH && text.chars().allMatch(c -> c >= 0x20 && c <= 0x7e);
     }

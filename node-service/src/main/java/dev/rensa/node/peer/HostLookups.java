@@ -52,7 +52,7 @@ public final class HostLookups implements HostResolver {
     /**
      * Runs a look-up that blocks.
      *
-     * @param question what is asked for; while one is under way, those who ask the same get its answer
+     * @param question identifies the lookup; concurrent callers with an equal value share the result
      */
     @SuppressWarnings("unchecked") // One question has answers of one type.
     public <T> CompletionStage<T> ask(String question, Callable<T> lookup) {

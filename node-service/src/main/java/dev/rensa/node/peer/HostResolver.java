@@ -13,7 +13,7 @@ public interface HostResolver {
     CompletionStage<List<InetAddress>> addresses(String name);
 
     /**
-     * The same for a name or a literal address, for which nobody is asked.
+     * The same for a name or a literal address, which needs no lookup.
      *
      * @return fails with a {@link java.util.concurrent.TimeoutException} if there is no answer in time
      */

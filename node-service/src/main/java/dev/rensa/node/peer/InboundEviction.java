@@ -18,11 +18,11 @@ final class InboundEviction {
 
     private static final int PROTECTED_PART = 4;
 
-    /** Links that the fullest group must have more than the newcomer's, or nothing would be won. */
+    /** How many more links the largest group must have than the new peer's group for an eviction to help. */
     private static final int MIN_DIFFERENCE = 2;
 
     /**
-     * One place that is taken.
+     * An occupied slot.
      *
      * @param group {@link AddressGroups#of} where it comes from
      * @param latencyMillis infinite before the first answer
@@ -31,7 +31,7 @@ final class InboundEviction {
 
     private InboundEviction() {}
 
-    /** Whom to disconnect for a newcomer of the given group; empty: the newcomer is refused. */
+    /** The peer to disconnect for a newcomer of the given group; empty: the newcomer is refused. */
     static <T> Optional<T> givesWay(List<Place<T>> taken, String newcomer) {
         Map<String, Long> sizes = taken.stream().collect(Collectors.groupingBy(Place::group, Collectors.counting()));
         long own = sizes.getOrDefault(newcomer, 0L);

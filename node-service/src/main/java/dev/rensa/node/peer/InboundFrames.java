@@ -22,15 +22,17 @@ final class InboundFrames implements FrameGate {
     /** A long frame that has begun holds memory that others may need, so it must come at this pace at least. */
     static final int MIN_BYTES_PER_SECOND = 256 * 1024;
 
-    /** How long it may rest while others wait for that memory. */
+    /** How long it may stall while others wait for that memory. */
     static final long CROWDED_GRACE_NANOS = 2_000_000_000L;
 
-    /** One peer's part of the budget, at most; one address' and that of all messages that nobody asked for is twice that. */
+    /**
+     * The maximum share of one peer in the budget. One address, and all unsolicited messages together, get twice that.
+     */
     private static final int PEER_PART = 4;
 
     private static final int SHARED_PART = 2;
 
-    /** Owner of the purse of messages that nobody asked for, so that there is always room for answers. */
+    /** The owner of the quota for unsolicited messages. This quota leaves room for responses. */
     private static final Object UNASKED = new Object();
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -81,10 +83,10 @@ final class InboundFrames implements FrameGate {
     private long frameBegunNanos;
 
     /**
-     * Prepares it; reading goes on or pauses as {@link #append} finds it.
+     * Creates an instance; reading continues or pauses as {@link #append} finds it.
      *
      * @param sink takes whole frames in order
-     * @param misbehaved told when the stream is none of frames; nothing follows
+     * @param misbehaved called when the stream contains an invalid frame; nothing follows
      */
     InboundFrames(
             NetSocket socket,
@@ -110,7 +112,7 @@ final class InboundFrames implements FrameGate {
         this.misbehaved = misbehaved;
     }
 
-    /** Loopback is everybody on this machine, so it has no purse. */
+    /** Loopback has no address quota, because all local processes share it. */
     private List<ReceiveBudget.Purse> purses(ConnectionScope scope, String host) {
         long maximumBytes = scope.limits().receiveBytes();
         List<ReceiveBudget.Purse> purses = new ArrayList<>();
@@ -126,7 +128,7 @@ final class InboundFrames implements FrameGate {
         frames.endHandshake();
     }
 
-    /** Whether this side reads nothing at present, so that silence says nothing of the peer. Any thread. */
+    /** Whether this side reads nothing at present, so that silence says nothing about the peer. Any thread. */
     boolean isPaused() {
         return paused;
     }
@@ -226,7 +228,7 @@ final class InboundFrames implements FrameGate {
         socket.pause();
     }
 
-    /** Also runs when reading is not paused: room may be granted between the question and the pause. */
+    /** Also runs when reading is not paused: room may be granted between the request and the pause. */
     private void resume() {
         if (!isOpen()) {
             return;

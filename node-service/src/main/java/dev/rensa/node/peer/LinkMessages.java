@@ -10,7 +10,9 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
 
-/** The bodies of the messages that concern the connection and its peers, and of those that this package does not read. */
+/**
+ * The bodies of the messages that concern the connection and its peers, and of those that this package does not read.
+ */
 final class LinkMessages {
 
     /** Most addresses name a host of about this length. */

@@ -7,9 +7,12 @@ import java.util.Optional;
 @FunctionalInterface
 public interface LinkRule {
 
-    /** Anybody. */
+    /** Allows every node. */
     LinkRule ANYBODY = _ -> Optional.empty();
 
-    /** Why there may be no link to that node, whoever dials; empty if there may. From any thread, and quickly. */
+    /**
+     * The reason why a link to that node is forbidden in both directions; empty if it is allowed. It must be fast and
+     * thread-safe.
+     */
     Optional<Rejection> judge(NodeKey key);
 }

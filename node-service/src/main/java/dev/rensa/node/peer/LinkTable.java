@@ -21,7 +21,7 @@ import org.jboss.logging.Logger;
  */
 final class LinkTable {
 
-    /** Strangers in the middle of a handshake, from everywhere and from one remote address. */
+    /** Maximum number of unfinished inbound handshakes, in total and per remote address. */
     static final int MAX_HANDSHAKES = 128;
 
     static final int MAX_HANDSHAKES_PER_ADDRESS = 32;
@@ -59,7 +59,7 @@ final class LinkTable {
         return links.values();
     }
 
-    /** Whether there is room for one more handshake that somebody else began. */
+    /** Whether there is room for one more inbound handshake. */
     synchronized boolean beginHandshake(String address) {
         int fromThere = handshakes.getOrDefault(address, 0);
         if (closed || handshakeCount >= MAX_HANDSHAKES || fromThere >= MAX_HANDSHAKES_PER_ADDRESS) {
@@ -83,7 +83,7 @@ final class LinkTable {
         return Math.max(0, Math.min(limits.maxOutbound() - outbound, limits.maxPeers() - open.size()));
     }
 
-    /** Why nobody should be dialled at present. */
+    /** The reason not to dial now, if any. */
     Optional<Rejection> judgeDialing() {
         List<PeerConnection> open = open();
         long outbound = open.stream().filter(link -> link.info().outbound()).count();
@@ -96,9 +96,8 @@ final class LinkTable {
     }
 
     /**
-     * What the dialer asks before it proves its own key, so that the listener need not judge what is lost anyway. Of several
-     * addresses of one node that are dialled at once, the first to get here is followed; it holds the key until
-     * {@link #endDial}.
+     * The dialer's check before it proves its own key. It spares the listener a connection that would fail anyway. If
+     * several addresses of one node are dialled at once, the first to get here holds the key until {@link #endDial}.
      */
     synchronized Optional<Rejection> judgeProven(NodeKey key, PeerConnection link) {
         if (bans.isBanned(key)) {
@@ -131,7 +130,7 @@ final class LinkTable {
     /**
      * Makes a proven connection a link, or says why not.
      *
-     * @param beforeTold runs if it was admitted, before the writer hears of it: what a listener says first
+     * @param beforeTold runs if it was admitted, before the writer is notified; it sends the listener's first message
      */
     synchronized Optional<Rejection> admit(PeerConnection link, Runnable beforeTold) {
         NodeKey key = link.key();
@@ -162,7 +161,7 @@ final class LinkTable {
         return Optional.empty();
     }
 
-    /** Those who dial this node never get all its places: whom it dials itself it has chosen itself. */
+    /** Inbound peers never get all slots, so the node can always have peers that it chose itself. */
     private Optional<Rejection> makePlace(PeerConnection link) {
         if (link.info().outbound()) {
             return links.size() >= limits.maxPeers() ? Optional.of(tooMany()) : Optional.empty();
@@ -205,9 +204,9 @@ final class LinkTable {
     }
 
     /**
-     * Whether a new connection takes the place of one to the same node. Both nodes must come to the same answer. When both
-     * dialled at about the same moment, the connection survives whose dialer has the lower key. A node dials no node that it
-     * is connected to; so if the present link is older than any handshake can last, the peer has lost it.
+     * Whether a new connection takes the place of one to the same node. Both nodes must come to the same answer. When
+     * both dialled at about the same moment, the connection survives whose dialer has the lower key. A node dials no
+     * node that it is connected to; so if the present link is older than any handshake can last, the peer has lost it.
      */
     private boolean replaces(PeerConnection link, PeerConnection present) {
         boolean stale = present.ageMillis() > 2L * limits.handshakeTimeoutMillis();
@@ -223,7 +222,7 @@ final class LinkTable {
         }
     }
 
-    /** From now on nobody is admitted. */
+    /** Stops admitting connections. */
     synchronized void close() {
         closed = true;
     }
@@ -235,7 +234,7 @@ final class LinkTable {
         });
     }
 
-    /** Hands a task to the writer; one that has stopped has nobody left to tell. */
+    /** Passes a task to the writer, or drops it if the writer has stopped. */
     void tell(Runnable task) {
         try {
             writer.execute(task);
@@ -259,7 +258,7 @@ final class LinkTable {
                         + " of them inbound, is reached");
     }
 
-    /** What a dialer says that has enough peers, or only wanted to know who is there. */
+    /** The goodbye of a dialer that has enough peers or was only probing. */
     static Rejection enough() {
         return new Rejection(
                 RejectionReason.TOO_MANY_PEERS, "the node is reachable, but this node has enough outbound peers");

@@ -17,8 +17,8 @@ import java.util.List;
 public sealed interface Message {
 
     /**
-     * Whether the sender recovers if the message is lost. It does if it repeats the question after a while. If answers must come
-     * in the order of the questions, it would take the next answer for the missing one.
+     * Whether the sender recovers if the message is lost. It does if it repeats the request after a while. If answers
+     * must come in the order of the requests, it would take the next answer for the missing one.
      */
     default boolean mayVanish() {
         FrameType type = FrameType.of(this);
@@ -43,13 +43,18 @@ public sealed interface Message {
     /** Asks for transactions that were announced; at most 5,000. */
     record GetTransactions(ShortIds ids) implements Message {}
 
-    /** Answers {@link GetTransactions} where the sender does not have, or will not send again, what is asked for; at most 5,000. */
+    /**
+     * Answers {@link GetTransactions} where the sender does not have, or will not send again, what is asked for; at
+     * most 5,000.
+     */
     record TransactionsGone(ShortIds ids) implements Message {}
 
-    /** Whether the sender wants to hear of transactions and to be given blocks in compact form on this link. */
+    /** Whether the sender wants transaction announcements and compact blocks on this link. */
     record WantRelay(boolean wanted) implements Message {}
 
-    /** Answers {@link GetTransactions} with those that the sender has, in one or more messages or none; at most 5,000. */
+    /**
+     * Answers {@link GetTransactions} with those that the sender has, in one or more messages or none; at most 5,000.
+     */
     record Transactions(List<Transaction> transactions) implements Message {
         public Transactions {
             transactions = List.copyOf(transactions);
@@ -60,8 +65,8 @@ public sealed interface Message {
     record AnnounceTip(BlockHeader header, Work work) implements Message {}
 
     /**
-     * Asks for canonical headers behind the first locator hash that is canonical at the receiver; at most 64 hashes. Like
-     * {@link GetBodies} it is always answered, in the order of asking, be it with an empty list.
+     * Asks for canonical headers after the first locator hash that is canonical at the receiver; at most 64 hashes.
+     * Like {@link GetBodies} it is always answered, in request order, even if with an empty list.
      */
     record GetHeaders(List<BlockHash> locator) implements Message {
         public GetHeaders {
@@ -69,7 +74,7 @@ public sealed interface Message {
         }
     }
 
-    /** Headers in ascending order, each the parent of the next; at most 2,000. Empty: nothing behind the locator. */
+    /** Headers in ascending order, each the parent of the next; at most 2,000. Empty: nothing after the locator. */
     record Headers(List<BlockHeader> headers) implements Message {
         public Headers {
             headers = List.copyOf(headers);
@@ -84,8 +89,8 @@ public sealed interface Message {
     }
 
     /**
-     * Answers {@link GetBodies}: bodies in the order in which they were asked for. Those that the sender does not have, and
-     * any number at the end, are left out; at least the first is there if the sender has it.
+     * Answers {@link GetBodies}: bodies in the order in which they were asked for. Those that the sender does not have,
+     * and any number at the end, are left out; at least the first is there if the sender has it.
      */
     record Bodies(List<EncodedBody> bodies) implements Message {
         public Bodies {
@@ -113,10 +118,10 @@ public sealed interface Message {
         }
     }
 
-    /** A transaction with its place in the block, counted from 0. */
+    /** A transaction with its index in the block, counted from 0. */
     record Prefilled(int index, Transaction transaction) {}
 
-    /** Asks for transactions of a block by their places, counted from 0 and ascending. */
+    /** Asks for transactions of a block by their indexes, counted from 0 and ascending. */
     record GetBlockTransactions(BlockHash block, List<Integer> indexes) implements Message {
         public GetBlockTransactions {
             indexes = List.copyOf(indexes);
@@ -130,14 +135,14 @@ public sealed interface Message {
         }
     }
 
-    /** Asks for the bucket roots of the accounts behind a checkpoint block. Always answered, in the order of asking. */
+    /** Asks for the bucket roots of the accounts after a checkpoint block. Always answered, in request order. */
     record GetStateRoots(BlockHash block) implements Message {}
 
     /**
      * Answers {@link GetStateRoots}.
      *
-     * @param pages the 256 pages of bucket roots (docs/protocol.md §6), each its canonical bytes; none if the sender does
-     *     not keep that state
+     * @param pages the 256 pages of bucket roots (docs/protocol.md §6), each its canonical bytes; none if the sender
+     *     does not keep that state
      */
     record StateRoots(BlockHash block, List<ByteBuffer> pages) implements Message {
         public StateRoots {
@@ -146,18 +151,19 @@ public sealed interface Message {
     }
 
     /**
-     * Asks for the accounts of neighbouring buckets behind a checkpoint block. Always answered, in the order of asking.
+     * Asks for the accounts of neighbouring buckets after a checkpoint block. Always answered, in request order.
      *
      * @param first the first bucket
      * @param count 1 to 1,024
-     * @param part which part of the first bucket, of which it is known that it comes in parts; else 0. If it is not 0,
-     *     {@code count} is 1
+     * @param part which part of the first bucket, if that is known to be split; else 0. If it is not 0, {@code count}
+     *     is 1
      */
     record GetStateChunk(BlockHash block, int first, int count, int part) implements Message {}
 
     /**
-     * Answers {@link GetStateChunk}: the first of the buckets asked for, as many as fit, at least one; or one part of the
-     * first, if that has more than {@link StateBucket#PART_ACCOUNTS} accounts; nothing if the sender does not keep that state.
+     * Answers {@link GetStateChunk}: the first of the buckets asked for, as many as fit, at least one; or one part of
+     * the first, if that has more than {@link StateBucket#PART_ACCOUNTS} accounts; nothing if the sender does not keep
+     * that state.
      *
      * @param part which part of the bucket this is; 0 for whole buckets
      * @param partRoots roots of all parts of the bucket, at least two, which lead to its root; none for whole buckets
@@ -180,7 +186,7 @@ public sealed interface Message {
         }
     }
 
-    /** What the consensus of a quorum network says; the package that runs it reads the payload. At most 1 MiB. */
+    /** A consensus message of a quorum network; the package that runs it reads the payload. At most 1 MiB. */
     record Consensus(ByteBuffer payload) implements Message {}
 
     /** Last message before the sender closes the connection. */

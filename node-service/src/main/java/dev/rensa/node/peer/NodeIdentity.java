@@ -24,7 +24,7 @@ import java.util.Set;
 
 /**
  * The private key that identifies a node. It is stored in the data directory, is readable only by its owner, and is
- * never logged: {@link #toString()} is the public key. Safe for use by several threads.
+ * never logged: {@link #toString()} is the public key. Thread-safe.
  */
 public final class NodeIdentity {
 
@@ -52,8 +52,8 @@ public final class NodeIdentity {
     /**
      * Reads the key of a data directory, or makes one at the first start.
      *
-     * @throws IOException if the directory cannot be written, or the file does not hold a key; it is never replaced then,
-     *     for a node that loses its key is a stranger to every allow-list
+     * @throws IOException if the directory cannot be written, or the file does not hold a key; it is never replaced
+     *     then, because a node with a new key would be missing from every allow-list
      */
     public static NodeIdentity loadOrCreate(Path dataDirectory) throws IOException {
         Files.createDirectories(dataDirectory);
@@ -90,7 +90,7 @@ public final class NodeIdentity {
                 + " move it away to let this node start under a new identity");
     }
 
-    /** Written aside and moved into place, so that a kill leaves a whole key or none. */
+    /** Writes the key atomically, so that a crash leaves a complete key or none. */
     private static void create(Path file) throws IOException {
         Path aside = file.resolveSibling(FILE_NAME + ".new");
         Files.deleteIfExists(aside);
@@ -128,7 +128,7 @@ public final class NodeIdentity {
         return secret;
     }
 
-    /** What others know this node by. */
+    /** The public identity of this node. */
     public NodeKey nodeKey() {
         return nodeKey;
     }

@@ -15,7 +15,7 @@ final class OutgoingQueue {
     /** Frames up to this length are taken although the shared budget is used up: greetings, pings, goodbyes, tips. */
     private static final int SHORT_BYTES = 4_096;
 
-    /** Longer frames are written in pieces of this length, so that a slow peer is seen to take them. */
+    /** Longer frames are written in pieces of this length, so that the progress of a slow peer is visible. */
     private static final int PIECE_BYTES = 64 * 1024;
 
     private final NetSocket socket;
@@ -29,7 +29,7 @@ final class OutgoingQueue {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong sentBytes = new AtomicLong();
 
-    /** When the peer last took something, or the queue began to fill. */
+    /** When the peer last read something, or the queue began to fill. */
     private volatile long progressNanos = System.nanoTime();
 
     OutgoingQueue(NetSocket socket, long maximumBytes, SendBudget budget, Traffic traffic) {
@@ -48,7 +48,7 @@ final class OutgoingQueue {
         return offer(frame, () -> {});
     }
 
-    /** The same for what a peer asked for, of which less may wait in all. */
+    /** Queues a response. Responses have a lower total limit. */
     boolean offerAnswer(byte[] frame) {
         return (frame.length <= SHORT_BYTES || budget.hasRoomForAnswers()) && offer(frame);
     }
@@ -100,7 +100,10 @@ final class OutgoingQueue {
         }
     }
 
-    /** Closes the socket over what waits; to close it in order comes behind all of that, and a peer may never take it. */
+    /**
+     * Closes the socket and discards queued data. An orderly close would wait for that data, which the peer may never
+     * read.
+     */
     void abandon() {
         ChannelHandlerContext first = ((NetSocketInternal) socket)
                 .channelHandlerContext()
@@ -113,12 +116,12 @@ final class OutgoingQueue {
         }
     }
 
-    /** Whether an answer may be made: neither this peer nor all together have left too much untaken. */
+    /** Whether an answer may be made: neither this peer nor all together have left too much unread. */
     boolean hasRoom() {
         return queuedBytes.get() <= maximumBytes / 4 && budget.hasRoomForAnswers();
     }
 
-    /** Whether all peers together have left so much untaken that none of them is answered. */
+    /** Whether all peers together have left so much unread that none of them is answered. */
     boolean isCrowded() {
         return !budget.hasRoomForAnswers();
     }
@@ -131,7 +134,7 @@ final class OutgoingQueue {
         return sentBytes.get();
     }
 
-    /** How long the peer has taken nothing although something waits; 0 when nothing waits. */
+    /** How long the peer has read nothing although something waits; 0 when nothing waits. */
     long stalledNanos(long nowNanos) {
         return queuedBytes.get() == 0 ? 0 : nowNanos - progressNanos;
     }

@@ -9,18 +9,24 @@ import java.util.concurrent.TimeUnit;
  */
 final class Pace {
 
-    /** A queue up to this length is in nobody's way: those of all peers together are a small part of the budget. */
+    /**
+     * A queue up to this length does not affect other peers: those of all peers together are a small part of the
+     * budget.
+     */
     static final long LOW_BYTES = 256 << 10;
 
-    /** What a peer should take of a longer queue while others wait: the pace at which a long message must come. */
+    /**
+     * The minimum reading speed for a longer queue while other peers wait. It equals the minimum speed of a large
+     * incoming message.
+     */
     static final int MIN_BYTES_PER_SECOND = InboundFrames.MIN_BYTES_PER_SECOND;
 
     private final MinimumPace pace;
 
     /**
-     * Begins with all credit.
+     * Begins with the full grace period.
      *
-     * @param graceNanos how long a peer may take nothing at all while others wait
+     * @param graceNanos how long a peer may read nothing at all while others wait
      */
     Pace(long graceNanos, long nowNanos) {
         this.pace = new MinimumPace(
@@ -32,8 +38,8 @@ final class Pace {
     /**
      * Called at short intervals.
      *
-     * @param crowded whether others wait to be answered because of what is not taken
-     * @param sentBytes what the peer took so far
+     * @param crowded whether others wait to be answered because of unread data
+     * @param sentBytes what the peer has read so far
      * @param queuedBytes what waits for it
      */
     boolean isTooSlow(long nowNanos, boolean crowded, long sentBytes, long queuedBytes) {

@@ -29,7 +29,7 @@ public record PeerAddress(String host, int port) {
     /**
      * Checks the form.
      *
-     * @throws IllegalArgumentException with a sentence that says what is wrong with which address
+     * @throws IllegalArgumentException with a message that says what is wrong with which address
      */
     public PeerAddress {
         host = host.toLowerCase(Locale.ROOT);
@@ -45,7 +45,7 @@ public record PeerAddress(String host, int port) {
     /**
      * Reads {@code host:port} or {@code [IPv6]:port}.
      *
-     * @throws IllegalArgumentException with a sentence that says what is wrong with it
+     * @throws IllegalArgumentException with a message that says what is wrong with it
      */
     public static PeerAddress parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -63,7 +63,10 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /** A literal address without the zone that IPv6 may name ({@code fe80::1%eth0}): zones mean nothing to other machines. */
+    /**
+     * A literal address without the zone that IPv6 may name ({@code fe80::1%eth0}): zones mean nothing to other
+     * machines.
+     */
     public static String withoutZone(String literal) {
         int zone = literal.indexOf('%');
         return zone < 0 ? literal : literal.substring(0, zone);

@@ -33,7 +33,10 @@ final class PeerClock {
         last = OptionalLong.of(now);
     }
 
-    /** Milliseconds by which the peer's clock is ahead of this node's, negative if it is late; empty if it does not tell. */
+    /**
+     * Milliseconds by which the peer's clock is ahead of this node's, negative if it is late; empty if it sends no
+     * time.
+     */
     OptionalLong aheadMillis() {
         return ahead;
     }

@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerConnection implements PeerLink {
 
-    /** What the peer does not take within this time is given up at the end, a goodbye too, and the connection cut. */
+    /** How long a closing connection waits for the peer to read, including the goodbye. It is then cut. */
     private static final long GOODBYE_MILLIS = 500;
 
-    /** Part of the time of silence after which a peer is let go that takes nothing while others wait to be answered. */
+    /**
+     * The fraction of the silence timeout after which a peer that reads nothing is disconnected while others wait for
+     * responses.
+     */
     private static final int CROWDED_PART = 8;
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -48,7 +51,7 @@ final class PeerConnection implements PeerLink {
 
     private final CloseReason ending = new CloseReason();
 
-    /** Set when what is still in flight must not be told any more. */
+    /** Set when messages in flight must no longer be delivered. */
     private volatile boolean deaf;
 
     private volatile long bytesIn;
@@ -100,7 +103,7 @@ final class PeerConnection implements PeerLink {
         }
     }
 
-    /** How the dial ends, told once. */
+    /** The result of the dial. */
     CompletionStage<DialOutcome> outcome() {
         return decided;
     }
@@ -200,7 +203,7 @@ final class PeerConnection implements PeerLink {
         }
     }
 
-    /** Only the event loop writes the counter; it is volatile for those who read it. */
+    /** Only the event loop writes the counter; it is volatile for readers. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void countIn(int length) {
         bytesIn += length;
@@ -331,7 +334,10 @@ final class PeerConnection implements PeerLink {
         close(new Rejection(RejectionReason.TIMED_OUT, "the peer " + what));
     }
 
-    /** Bytes that break the protocol: the proven peer answers with its key, the stranger with its address. */
+    /**
+     * Handles a protocol violation. It counts against the key of an authenticated peer, and otherwise against the
+     * address.
+     */
     private void misbehaved(Rejection rejection) {
         if (info == null || !isLinked()) {
             refuse(rejection);
@@ -351,7 +357,7 @@ final class PeerConnection implements PeerLink {
         close(rejection);
     }
 
-    /** Says goodbye and closes, at once or when the peer has taken it. Any thread. */
+    /** Says goodbye and closes, at once or when the peer has read it. Any thread. */
     private void close(Rejection rejection) {
         if (ending.begin(rejection)) {
             byte[] goodbye = Frames.of(new Message.Goodbye(rejection.reason()));
@@ -377,8 +383,8 @@ final class PeerConnection implements PeerLink {
         scope.vertx().cancelTimer(livenessTimer);
         decide(new DialOutcome.Refused(ending.why(), handshake.provenKey()));
         if (info != null) {
-            // Behind what was received before: the writer hears that the link is gone when it has heard all of that.
-            // What waits for its turn is dropped: work for one who is gone would not count against anybody's rate.
+            // Report the disconnect after the messages received before it. Work that still waits for the rate limit is
+            // dropped, because it would no longer count against any peer's rate.
             decoding.execute(() -> {
                 gate.close();
                 scope.links().remove(this, ending.why());

@@ -10,6 +10,6 @@ public interface PeerEvents {
 
     void received(PeerLink link, Message message);
 
-    /** Told once for each {@link #connected}; nothing is received from this link afterwards. */
+    /** Called once for each {@link #connected}; nothing is received from this link afterwards. */
     void disconnected(PeerLink link, Rejection rejection);
 }

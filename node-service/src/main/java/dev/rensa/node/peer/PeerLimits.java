@@ -58,7 +58,7 @@ public record PeerLimits(
     /**
      * Checks that the bounds make sense together.
      *
-     * @throws IllegalArgumentException with a sentence that names the bound
+     * @throws IllegalArgumentException with a message that names the bound
      */
     public PeerLimits {
         require(maxPeers >= 1 && maxPeers <= 10_000, "maxPeers", "lie in 1…10,000");
@@ -77,7 +77,10 @@ public record PeerLimits(
         require(banMillis >= 0, "banMillis", "not be negative");
     }
 
-    /** Most links that others dialled: an eighth of all places, at least one of several, stays with whom this node dials. */
+    /**
+     * Maximum number of inbound links. An eighth of all slots is reserved for outbound links, and at least one if there
+     * are several.
+     */
     int maxInbound() {
         return maxPeers == 1 ? 1 : maxPeers - Math.max(1, maxPeers / 8);
     }

@@ -16,7 +16,7 @@ public interface PeerLink {
      */
     boolean send(Message message);
 
-    /** Bytes that wait to be taken by the peer. From any thread. */
+    /** Bytes that wait to be read by the peer. From any thread. */
     long queuedBytes();
 
     /** Whether it may take an answer, however long, as far as can be told. From any thread. */

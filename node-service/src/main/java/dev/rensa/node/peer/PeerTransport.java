@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A host name is resolved at every dial, away from the event loops. The JVM's resolver remembers an answer for as
  * long as {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} say.
  *
- * <p>Safe for use by several threads.
+ * <p>Thread-safe.
  */
 public final class PeerTransport implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class PeerTransport implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(PeerTransport.class);
     private static final int BACKLOG = 128;
 
-    /** Of the log, about strangers and those who misbehave. */
+    /** Limits log lines about unauthenticated and misbehaving peers. */
     private static final int LINES_PER_MINUTE = 6;
 
     private final Vertx vertx;
@@ -63,7 +63,7 @@ public final class PeerTransport implements AutoCloseable {
     private final NetClient client;
     private volatile int listenPort;
 
-    /** As the other constructor, for a node that is linked to anybody. */
+    /** As the other constructor, for a node that allows every peer. */
     public PeerTransport(
             Vertx vertx,
             PeerTransportConfig config,
@@ -81,7 +81,7 @@ public final class PeerTransport implements AutoCloseable {
      * @param tip our canonical tip, asked at every handshake from any thread
      * @param names asked for the addresses of every host that is dialled by name
      * @param rule asked about each node whose key is proved
-     * @param events told on {@code writer}
+     * @param events called on {@code writer}
      * @param writer runs tasks one after another, in order
      */
     public PeerTransport(
@@ -168,7 +168,7 @@ public final class PeerTransport implements AutoCloseable {
         return List.copyOf(links.open());
     }
 
-    /** The same with their numbers. */
+    /** The open links with their statistics. */
     public List<PeerStatus> peers() {
         return links.open().stream().map(PeerConnection::status).toList();
     }
@@ -203,14 +203,14 @@ public final class PeerTransport implements AutoCloseable {
         return links.freePlaces();
     }
 
-    /** Why nobody should be dialled at present: all places for that are taken. */
+    /** The reason not to dial now, if all outbound slots are in use. */
     public Optional<Rejection> noPlace() {
         return links.judgeDialing();
     }
 
     /**
-     * Connects and shakes hands. It always completes, and within the handshake timeout and twice the connect timeout, once for
-     * the name; why there is no connection is a value, not an exception.
+     * Connects and shakes hands. It always completes, and within the handshake timeout and twice the connect timeout,
+     * once for the name; why there is no connection is a value, not an exception.
      */
     public CompletionStage<DialOutcome> dial(PeerAddress address) {
         Optional<Rejection> refusal = links.judgeDialing();
@@ -220,7 +220,7 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Connects, learns who listens there, and closes: the outcome is a refusal that holds the node's key, and the reason
+     * Connects, identifies the node, and closes: the outcome is a refusal that holds the node's key, and the reason
      * {@code too-many-peers} where that node could be a peer.
      */
     public CompletionStage<DialOutcome> feel(PeerAddress address) {
@@ -275,7 +275,7 @@ public final class PeerTransport implements AutoCloseable {
                 .onFailure(e -> outcome.complete(refused(tlsFailed(socket, e))));
     }
 
-    /** Begins TLS where it is configured, and tells what the session is bound to. */
+    /** Begins TLS where it is configured, and returns the channel binding. */
     private Future<byte[]> secure(NetSocket socket, boolean dialed, Runnable heard) {
         socket.exceptionHandler(e -> LOG.debug("a connection failed before the handshake", e));
         return tls.map(sessions -> sessions.begin(socket, dialed, heard))
@@ -308,7 +308,7 @@ public final class PeerTransport implements AutoCloseable {
     private void accept(NetSocket socket) {
         String host = ConnectionScope.addressOf(socket).host();
         if (!bans.mayCome(host) || !links.beginHandshake(host)) {
-            // Without a goodbye: whoever floods is not worth the bytes.
+            // Send no goodbye during a flood, to save the traffic.
             socket.close();
             return;
         }
@@ -331,8 +331,8 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Says goodbye to every peer and closes all connections, within {@link #CLOSE_MILLIS} and a little. Not to be called on
-     * an event loop. Doing so twice is harmless.
+     * Says goodbye to every peer and closes all connections, within {@link #CLOSE_MILLIS} and a little. Not to be
+     * called on an event loop. Doing so twice is harmless.
      */
     @Override
     public void close() {

@@ -14,7 +14,8 @@ import java.util.Set;
  * @param name display name, at most 64 characters of printable ASCII
  * @param agent software and version, with the same limits
  * @param allowedKeys if not empty, every other node is refused
- * @param maxBlockBytes most bytes of transactions a block of the network may have; longer answers are refused unread
+ * @param maxBlockBytes maximum number of bytes of transactions a block of the network may have; longer answers are
+ *     refused unread
  * @param tls how connections are encrypted; empty: they are not
  */
 public record PeerTransportConfig(
@@ -32,7 +33,7 @@ public record PeerTransportConfig(
     /**
      * Checks what others would refuse in our greeting.
      *
-     * @throws IllegalArgumentException with a sentence that names the value
+     * @throws IllegalArgumentException with a message that names the value
      */
     public PeerTransportConfig {
         allowedKeys = Set.copyOf(allowedKeys);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class PendingRequest {
 
-    /** A peer that owes an answer for this long is let go. */
+    /** A peer that owes an answer for this long is disconnected. */
     public static final long MAX_SILENCE_MILLIS = 60_000;
 
     private final Message message;
@@ -23,7 +23,7 @@ public class PendingRequest {
         this.sentMillis = sentMillis;
     }
 
-    /** Lets a peer go that has owed an answer for too long. */
+    /** Disconnects a peer whose request has been open for too long. */
     public static void endIfSilent(PeerLink link, long oldestSentMillis, long nowMillis) {
         if (oldestSentMillis < nowMillis - MAX_SILENCE_MILLIS) {
             link.disconnect(new Rejection(
@@ -39,12 +39,12 @@ public class PendingRequest {
         return sentMillis;
     }
 
-    /** Whether its time is over. */
+    /** Whether the request has timed out. */
     public boolean isExpired() {
         return expired;
     }
 
-    /** What happens when its time is over. */
+    /** Schedules the timeout action. */
     public void expireAfter(Timers timers, long millis, Runnable whenExpired) {
         timeout = timers.after(millis, () -> {
             expired = true;

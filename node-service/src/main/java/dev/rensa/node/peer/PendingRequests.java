@@ -17,7 +17,7 @@ final class PendingRequests {
     private final Map<FrameType, Integer> owed = new EnumMap<>(FrameType.class);
     private int transactionsOwed;
 
-    /** To be called before the question is on its way. */
+    /** To be called before the request is sent. */
     synchronized void asked(Message question) {
         if (question instanceof Message.GetTransactions(var ids)) {
             transactionsOwed = Math.min(MAX_TRANSACTIONS_OWED, transactionsOwed + ids.size());
@@ -29,7 +29,7 @@ final class PendingRequests {
         }
     }
 
-    /** The question did not get on its way. */
+    /** Called if the request could not be sent. */
     synchronized void withdrawn(Message question) {
         if (question instanceof Message.GetTransactions(var ids)) {
             transactionsOwed = Math.max(0, transactionsOwed - ids.size());
@@ -42,9 +42,9 @@ final class PendingRequests {
     }
 
     /**
-     * Refuses the head of an answer that nobody asked for.
+     * Rejects an unsolicited response after its frame header.
      *
-     * @throws MalformedException if it is one
+     * @throws MalformedException if it was not requested
      */
     synchronized void require(FrameType type) {
         boolean unasked = type == FrameType.TRANSACTIONS
@@ -61,9 +61,10 @@ final class PendingRequests {
     }
 
     /**
-     * Transactions came; they may come in several messages, but not in empty ones, nor more of them than were asked for.
+     * Transactions came; they may come in several messages, but not in empty ones, nor more of them than were asked
+     * for.
      *
-     * @throws MalformedException if they are not what somebody asked for
+     * @throws MalformedException if they were not requested
      */
     synchronized void received(Message message) {
         if (message instanceof Message.Transactions(var transactions)) {

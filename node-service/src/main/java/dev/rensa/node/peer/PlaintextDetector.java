@@ -19,7 +19,7 @@ final class PlaintextDetector extends ChannelInboundHandlerAdapter {
 
     private final Runnable heard;
 
-    /** Takes what runs when a first byte is here. */
+    /** Takes the callback for the first received byte. */
     PlaintextDetector(Runnable heard) {
         this.heard = heard;
     }

@@ -21,15 +21,15 @@ final class ReceiveBudget {
     private final long maximumBytes;
     private final Set<Share> waiting = new LinkedHashSet<>();
 
-    /** What is granted by the owner of the purse. */
+    /** The granted bytes, by owner of the quota. */
     private final Map<Object, Long> usedByOwner = new HashMap<>();
 
     private long usedBytes;
 
     /**
-     * The part of the budget that somebody may hold. A first frame is granted however long it is.
+     * The part of the budget that one owner may hold. A first frame is granted however long it is.
      *
-     * @param owner whose purse it is; equal owners share one
+     * @param owner whose quota it is; equal owners share one
      */
     record Purse(Object owner, long maximumBytes) {}
 
@@ -53,19 +53,19 @@ final class ReceiveBudget {
             }
         }
 
-        /** Whether somebody waits for what this holds: then it should be used briskly. */
+        /** Whether another frame waits for this memory. The holder must then be fast. */
         boolean isWaitedFor() {
             synchronized (ReceiveBudget.this) {
                 return granted && waiting.stream().anyMatch(other -> pursesHold(other) || other.lacks(purses));
             }
         }
 
-        /** Whether one of these purses is too empty for it. */
+        /** Whether one of these quotas has too little left for it. */
         private boolean lacks(List<Purse> held) {
             return purses.stream().anyMatch(purse -> held.contains(purse) && !holds(purse, bytes));
         }
 
-        /** Gives it back, or stops waiting for it. Harmless when done before. */
+        /** Gives it back, or stops waiting for it. Idempotent. */
         void release() {
             List<Share> next;
             synchronized (ReceiveBudget.this) {

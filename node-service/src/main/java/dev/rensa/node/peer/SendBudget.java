@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The memory shared by the send queues of all peers. Thread-safe. */
 final class SendBudget {
 
-    /** Part that answers leave to what this node tells and asks itself. */
+    /** The part of the budget that is reserved for this node's own announcements and requests. */
     private static final int OWN_PART = 4;
 
     private final long maximumBytes;

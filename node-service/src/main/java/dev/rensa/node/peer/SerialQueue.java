@@ -34,7 +34,7 @@ final class SerialQueue {
         try {
             threads.execute(this::runOne);
         } catch (RejectedExecutionException e) {
-            // The threads ended with the transport: nobody waits for what is left.
+            // The threads ended with the transport, so the remaining tasks are not needed.
             synchronized (tasks) {
                 tasks.clear();
                 running = false;
@@ -42,7 +42,7 @@ final class SerialQueue {
         }
     }
 
-    /** One task a turn, so that a busy peer does not hold a thread that others wait for. */
+    /** One task per turn, so that a busy peer does not hold a thread that others wait for. */
     private void runOne() {
         Runnable task;
         synchronized (tasks) {

@@ -56,7 +56,10 @@ final class TlsFailures {
                 : tls("TLS with the peer failed: " + message);
     }
 
-    /** A machine that starts is slow: unlike a wrong certificate this passes, so it is dialled again soon. */
+    /**
+     * A starting machine is slow. Unlike a wrong certificate, a timeout is temporary, so the address is dialled again
+     * soon.
+     */
     private static Rejection tooLong(String detail) {
         return new Rejection(RejectionReason.TIMED_OUT, detail);
     }

@@ -36,7 +36,7 @@ final class TlsSessions {
      * Reads certificate, key and authorities.
      *
      * @param timeoutMillis from the beginning of TLS to its end
-     * @throws IllegalArgumentException with a sentence that names the file
+     * @throws IllegalArgumentException with a message that names the file
      */
     TlsSessions(PeerTls tls, long timeoutMillis) {
         Map.of("certificate", tls.certificate(), "key", tls.key(), "trust store", tls.trust())
@@ -74,11 +74,11 @@ final class TlsSessions {
     }
 
     /**
-     * Begins; to be called on the connection's event loop and context, before a byte has arrived.
+     * Starts TLS; to be called on the connection's event loop and context, before a byte has arrived.
      *
-     * @param heard runs when the first byte of one who dialled this node arrives
-     * @return what the session is bound to ({@link ChannelBinding}), told on the same context and before what the peer sent
-     *     behind its handshake
+     * @param heard runs when the first byte of an inbound connection arrives
+     * @return what the session is bound to ({@link ChannelBinding}), delivered on the same context and before what the
+     *     peer sent after its handshake
      */
     Future<byte[]> begin(NetSocket socket, boolean dialed, Runnable heard) {
         ChannelPipeline pipeline =
@@ -95,7 +95,7 @@ final class TlsSessions {
             }
             SSLSession session = handler.engine().getSession();
             if (session.getProtocol().equals(NO_SESSION)) {
-                // To Netty an engine that was closed has nothing left to do, which it takes for success.
+                // Netty reports a closed engine as a success, because it has nothing left to do.
                 bound.fail(new TlsFailures.EndedException());
                 return;
             }

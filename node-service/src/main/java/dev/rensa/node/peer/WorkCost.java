@@ -8,10 +8,10 @@ package dev.rensa.node.peer;
  */
 record WorkCost(int units, int bytesAUnit) {
 
-    /** Of what answers a question of ours: our questions bound it. */
+    /** The cost of a response. This node's own requests already limit responses. */
     static final WorkCost NONE = flat(0);
 
-    /** Of a message that causes no reading from disk. */
+    /** The cost of a message that causes no reading from disk. */
     static final WorkCost USUAL = byLength(1);
 
     /** The same for a payload of any length. */

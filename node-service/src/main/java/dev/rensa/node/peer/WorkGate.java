@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class WorkGate {
 
-    /** Pause before what waits is looked at again. */
+    /** Pause before what waits is checked again. */
     static final long RETRY_MILLIS = 20;
 
     /** Runs a task after {@link #RETRY_MILLIS}, on a thread that may wait for the writer. */
@@ -38,7 +38,9 @@ final class WorkGate {
     private final Queue<Work> told = new ArrayDeque<>();
     private final Queue<Work> asked = new ArrayDeque<>();
 
-    /** Starts empty, so that a peer gains nothing by reconnecting. Work larger than the bucket is paid for afterwards. */
+    /**
+     * Starts empty, so that a peer gains nothing by reconnecting. Work larger than the bucket is paid for afterwards.
+     */
     private final TokenBucket bucket;
 
     private boolean scheduled;
@@ -57,12 +59,12 @@ final class WorkGate {
         pass(work, told);
     }
 
-    /** A question: the same, but only while there is room for an answer. */
+    /** A request: the same, but only while there is room for an answer. */
     void ask(Work work) {
         pass(work, asked);
     }
 
-    /** Drops everything that waits, and from now on what comes: nobody is there to be answered. */
+    /** Drops all waiting and future work, because the peer is gone. */
     synchronized void close() {
         open = false;
         told.forEach(work -> work.drop().run());

@@ -25,12 +25,12 @@
 /// again. It closes a connection only if the peer transfers less than 256 KiB per second while others wait. A
 /// smaller minimum would let a few bytes per minute hold all response memory.
 ///
-/// **Questions wait in a queue of their own.** If nodes only stopped reading, two nodes that wait for each
-/// other to take responses would block for ever. Announcements do not wait for the peer's questions, because a
+/// **Requests wait in a queue of their own.** If nodes only stopped reading, two nodes that wait for each
+/// other to take responses would block for ever. Announcements do not wait for the peer's requests, because a
 /// peer that asks much and reads nothing could otherwise delay new blocks.
 ///
 /// **Unsolicited responses are rejected after the frame header.** Responses are by far the longest messages,
-/// and only a question makes them legitimate.
+/// and only a request makes them legitimate.
 ///
 /// **Long frames are written in pieces of 64 KiB.** The pieces show whether a slow peer is still reading.
 /// Vert.x keeps the order of writes, so a lock around the pieces of one frame keeps frames intact.

@@ -99,7 +99,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
         }
     }
 
-    /** What the blocks make of the first balances. The node has judged them, so every payment is covered. */
+    /** Applies blocks to the initial balances. The node has validated them, so every payment is covered. */
     private static final class Balances {
         private final Genesis genesis;
         private final Map<PublicKey, Long> balances = new HashMap<>();

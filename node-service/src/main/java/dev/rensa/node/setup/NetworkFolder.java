@@ -153,7 +153,7 @@ final class NetworkFolder {
         }
     }
 
-    /** What the files are, for people. */
+    /** Describes the files for the user. */
     List<String> describe(boolean withWords) {
         List<String> lines = new ArrayList<>();
         lines.add(genesisFile() + "   the rules and initial balances; every node needs it, and it is not secret");

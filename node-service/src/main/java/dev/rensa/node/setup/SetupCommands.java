@@ -19,7 +19,9 @@ public final class SetupCommands {
         return !arguments.isEmpty() && NAMES.contains(arguments.getFirst());
     }
 
-    /** Runs a command; returns the status that the process should end with: 0, 1 for a refusal, 2 for wrong arguments. */
+    /**
+     * Runs a command; returns the status that the process should end with: 0, 1 for a refusal, 2 for wrong arguments.
+     */
     public static int run(List<String> arguments, PrintStream out, PrintStream err) {
         PrintWriter errors = new PrintWriter(err, true, StandardCharsets.UTF_8);
         Object command = arguments.getFirst().equals("genesis") ? new GenesisCommand() : new ReceiptCommand();

@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 /** Tracks which buckets are stored or requested, and chooses the next ones to request. Writer thread only. */
 final class ChunkPlan {
 
-    /** Chunks that are asked for or being proved at once: some 16 MiB, at most 48. */
+    /** Chunks that are asked for or being proved at once: about 16 MiB, at most 48. */
     static final int MAX_OPEN = 16;
 
     private final BitSet done = new BitSet(BucketRoots.BUCKETS);
     private final BitSet asked = new BitSet(BucketRoots.BUCKETS);
     private final Set<Range> open = new HashSet<>();
 
-    /** Large buckets of which some parts are here. */
+    /** Large buckets of which some parts are stored. */
     private final Map<Integer, Begun> begun = new TreeMap<>();
 
     /**
      * Neighbouring buckets, or a part of one.
      *
-     * @param part how many parts of the first bucket are here
+     * @param part how many parts of the first bucket are stored
      */
     record Range(int first, int count, int part) {
 
@@ -40,7 +40,7 @@ final class ChunkPlan {
     }
 
     /**
-     * Parts of a large bucket that are here.
+     * Parts of a large bucket that are stored.
      *
      * @param roots theirs
      * @param last the last key in them
@@ -62,7 +62,7 @@ final class ChunkPlan {
         open.clear();
     }
 
-    /** The next part of a bucket, or the lowest buckets that nobody was asked for; none if too much is open. */
+    /** The next part of a bucket, or the lowest buckets that are not requested yet; none if too much is open. */
     Optional<Range> next() {
         if (open.size() >= MAX_OPEN) {
             return Optional.empty();
@@ -90,7 +90,7 @@ final class ChunkPlan {
         open.add(range);
     }
 
-    /** The question is answered or given up; harmless if it was before. */
+    /** The request is answered or given up; harmless if it was before. */
     void release(Range range) {
         if (open.remove(range)) {
             asked.clear(range.first(), range.first() + range.count());
@@ -102,17 +102,17 @@ final class ChunkPlan {
         begun.keySet().removeIf(done::get);
     }
 
-    /** Whether this part of a bucket is the one behind those that are here. */
+    /** Whether this part of a bucket is the one after those that are here. */
     boolean isNextPart(int bucket, int part) {
         return !done.get(bucket) && partRoots(bucket).size() == part;
     }
 
-    /** Roots of the parts of a bucket that are here. */
+    /** Roots of the parts of a bucket that are stored. */
     List<Hash> partRoots(int bucket) {
         return Optional.ofNullable(begun.get(bucket)).map(Begun::roots).orElse(List.of());
     }
 
-    /** The last key in the parts of a bucket that are here, null if none is. */
+    /** The last key in the parts of a bucket that are stored, null if none is. */
     @Nullable
     PublicKey lastKey(int bucket) {
         return Optional.ofNullable(begun.get(bucket)).map(Begun::last).orElse(null);
@@ -122,7 +122,7 @@ final class ChunkPlan {
         begun.put(bucket, new Begun(List.copyOf(roots), last));
     }
 
-    /** Sixty-fourths of all buckets that are here. */
+    /** Sixty-fourths of all buckets that are stored. */
     int chunksDone() {
         return (int) ((long) done.cardinality() * SnapshotProgress.CHUNKS_TOTAL / BucketRoots.BUCKETS);
     }

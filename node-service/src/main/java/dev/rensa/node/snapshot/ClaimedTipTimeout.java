@@ -10,10 +10,10 @@ import java.time.InstantSource;
  */
 final class ClaimedTipTimeout {
 
-    /** How long claims are waited for that nobody bears out; who comes later is not waited for. */
+    /** How long unproven claims are waited for. Peers that connect later are not waited for. */
     static final long PATIENCE_MILLIS = 60_000;
 
-    /** Headers by which the best branch must grow for the waiting to begin anew: far more than are mined meanwhile. */
+    /** Headers by which the best branch must grow for the waiting to begin again: far more than are mined meanwhile. */
     static final long BORNE_OUT_HEADERS = 500;
 
     private final Chain chain;
@@ -31,7 +31,7 @@ final class ClaimedTipTimeout {
         this.clock = clock;
     }
 
-    /** Whether the best header is here, as far as peers have shown. To be called every few seconds. */
+    /** Whether the best header is stored, as far as peers have shown. To be called every few seconds. */
     boolean isBestHeaderHere() {
         if (tips.areKnown()) {
             sinceMillis = Long.MAX_VALUE;

@@ -12,7 +12,7 @@ import java.util.Deque;
  */
 final class JoinPeer {
 
-    /** Most questions that are open at a peer: one on its way while the other is answered. */
+    /** Maximum number of requests that are open at a peer: one on its way while the other is answered. */
     static final int MAX_QUESTIONS = 2;
 
     private final PeerLink link;

@@ -31,10 +31,10 @@ final class JoinRequests {
     private final Map<NodeKey, JoinPeer> peers = new LinkedHashMap<>();
 
     /**
-     * Knows nobody yet.
+     * Starts without peers.
      *
-     * @param release hears of questions that others may be asked now
-     * @param whenReleased told after one was released because its time was over
+     * @param release receives requests that may now go to other peers
+     * @param whenReleased called after one was released because its time was over
      */
     JoinRequests(InstantSource clock, Timers timers, Consumer<Message> release, Runnable whenReleased) {
         this.clock = clock;
@@ -58,7 +58,10 @@ final class JoinRequests {
         return peers.isEmpty();
     }
 
-    /** Whether a peer is known to lack the state, and all others lack it too or are silent: who says nothing holds up nobody. */
+    /**
+     * Whether a peer is known to lack the state, and all others lack it too or are silent. Silent peers thus cause no
+     * delay.
+     */
     boolean areVainFor(BlockHash state) {
         long now = clock.millis();
         return peers.values().stream().anyMatch(peer -> !peer.mayHave(state, now))
@@ -72,14 +75,14 @@ final class JoinRequests {
                 .toList();
     }
 
-    /** Whether somebody was asked this who may still answer in time. */
+    /** Whether a peer has this request and may still answer in time. */
     boolean include(Message question) {
         return peers.values().stream()
                 .flatMap(peer -> peer.questions().stream())
                 .anyMatch(open -> !open.isExpired() && open.message().equals(question));
     }
 
-    /** Asks a peer; false if its link takes nothing. */
+    /** Asks a peer; false if its link refuses the message. */
     boolean ask(JoinPeer peer, Message message) {
         if (!peer.link().send(message)) {
             return false;
@@ -98,7 +101,7 @@ final class JoinRequests {
         release.accept(question.message());
     }
 
-    /** What a peer owes an answer to first. */
+    /** The oldest open request of a peer. */
     Optional<Message> oldest(PeerLink link) {
         JoinPeer peer = peers.get(link.key());
         return peer == null
@@ -106,7 +109,7 @@ final class JoinRequests {
                 : Optional.ofNullable(peer.questions().peekFirst()).map(PendingRequest::message);
     }
 
-    /** The peer that answers its oldest question, if it is this one; who answers what nobody asked is blamed. */
+    /** Returns the peer if the response matches its oldest request. An unsolicited response is penalised. */
     Optional<JoinPeer> answered(PeerLink link, Message expected) {
         JoinPeer peer = peers.get(link.key());
         if (peer == null) {
@@ -129,7 +132,7 @@ final class JoinRequests {
         peer.lacks(state, clock.millis() + LACKING_MILLIS);
     }
 
-    /** It gave what no header commits to. */
+    /** Penalises a peer for data that no header commits to. */
     void blame(JoinPeer peer, BlockHash state, String what) {
         lacks(peer, state);
         peer.link().penalise(100, new Rejection(RejectionReason.WRONG_STATE_ROOT, what));

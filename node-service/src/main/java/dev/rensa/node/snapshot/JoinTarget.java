@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Chooses and holds the block whose accounts are fetched. Writer thread only. */
 final class JoinTarget {
 
-    /** Blocks that must lie on the header which commits to the state: two minutes of the usual spacing. */
+    /** Blocks that must follow the header which commits to the state: two minutes of the usual spacing. */
     static final long BURIED_BLOCKS = 24;
 
     private final Chain chain;
@@ -23,7 +23,7 @@ final class JoinTarget {
         this.buried = Math.min(BURIED_BLOCKS, interval);
     }
 
-    /** Takes up what was begun before. */
+    /** Resumes an earlier import. */
     void resume(BlockHash begun) {
         block = chain.find(begun);
     }
@@ -46,7 +46,7 @@ final class JoinTarget {
         return height() + interval;
     }
 
-    /** Goes over to the newest buried checkpoint; false if there is none, or it is this one. */
+    /** Switches to the newest buried checkpoint; false if there is none, or it is this one. */
     boolean choose() {
         Optional<BlockEntry> newest = newestBuried();
         if (newest.isEmpty() || newest.equals(block)) {
@@ -73,7 +73,9 @@ final class JoinTarget {
                 .isPresent();
     }
 
-    /** The newest checkpoint on the best branch whose committing header is buried; none while the chain is too short. */
+    /**
+     * The newest checkpoint on the best branch whose committing header is buried; none while the chain is too short.
+     */
     private Optional<BlockEntry> newestBuried() {
         long height = chain.bestHeader().height() - interval - buried;
         height -= Math.floorMod(height, interval);

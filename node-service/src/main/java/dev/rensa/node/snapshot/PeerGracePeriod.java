@@ -9,10 +9,13 @@ import java.time.InstantSource;
  */
 final class PeerGracePeriod {
 
-    /** Time for others beside the first peer that this node dialled: those that its search found answer within seconds. */
+    /** The wait for more peers after the first outbound one. Discovered nodes respond within seconds. */
     static final long OTHERS_MILLIS = 3_000;
 
-    /** Time while all who are here dialled in: three times what a search waits for its sources, once in a node's life. */
+    /**
+     * The wait while all peers are inbound. It is three times the source timeout of a search, and applies only once per
+     * node.
+     */
     static final long LONE_MILLIS = 10_000;
 
     private final InstantSource clock;
@@ -24,9 +27,9 @@ final class PeerGracePeriod {
     }
 
     /**
-     * A peer is here.
+     * Records a connected peer.
      *
-     * @param alone whether nobody else is: then those before it, who are gone, were no company
+     * @param alone whether it is the only one; earlier peers that have left then do not count
      */
     void met(PeerLink link, boolean alone) {
         if (alone) {

@@ -13,6 +13,6 @@ public interface PeerTips {
     /** Whether all peers that came by then and claim a better header have had time to show it. */
     boolean hadTheirTurn(long byMillis);
 
-    /** A peer's tip, if its header is here. */
+    /** A peer's tip, if its header is stored. */
     Optional<BlockHash> proven(NodeKey peer);
 }

@@ -20,23 +20,23 @@ import java.util.Optional;
  * Starts a node from the accounts at a checkpoint. It first downloads the headers and checks their work. It then
  * fetches the bucket roots, which must match the state root of a buried header. Finally it fetches the buckets from all
  * peers in parallel and checks each against its root before storing it. A slow or dishonest peer only costs time. The
- * accounts become the ledger after other peers have had time to show a better chain. Writer thread only, but for
+ * accounts become the ledger after other peers have had time to show a better chain. Writer thread only, except for
  * {@link #progress} and {@link #isActive}.
  */
 public final class SnapshotJoin {
 
     /**
-     * A node that within this finds no peer, or only peers whose chain is too short, begins at block 0: somebody must be the
-     * first, and the first peer met may itself be catching up.
+     * A node starts at block 0 if it finds no peer with a long enough chain within this time. Some node has to be the
+     * first, and the first peer may itself be catching up.
      */
     static final long CHOOSING_MILLIS = 10_000;
 
-    /** If nobody has a suitable state within this, every block is applied instead. */
+    /** If no peer has a suitable state within this time, every block is applied instead. */
     static final long PATIENCE_MILLIS = 60_000;
 
     /**
-     * If an import has begun and its peers give nothing for this long, it is undone: all who kept the state were restarted,
-     * and it may take two checkpoint intervals until there is another, or for ever where nobody mines.
+     * An import is undone if its peers deliver nothing for this long. That happens when all nodes with the state were
+     * restarted. The next state may take two checkpoint intervals, or never come if no node mines.
      */
     static final long STRANDED_MILLIS = 300_000;
 
@@ -56,7 +56,7 @@ public final class SnapshotJoin {
     /** When the present phase began: choosing, or asking for a state. */
     private long beganMillis;
 
-    /** When something was stored last, or nobody was there to give it. */
+    /** The last time at which data was stored or no peer was connected. */
     private long progressMillis;
 
     private volatile SnapshotProgress progress;
@@ -64,8 +64,9 @@ public final class SnapshotJoin {
     /**
      * Prepares joining.
      *
-     * @param wanted whether an empty store is to be filled so; an import that has begun is gone on with in any case
-     * @param whenOver told once when joining is over, whether there is a new head or not
+     * @param wanted whether an empty store is to be filled from a snapshot; an import that has begun is resumed in any
+     *     case
+     * @param whenOver called once when joining is over, whether there is a new head or not
      */
     public SnapshotJoin(
             Chain chain,
@@ -156,7 +157,7 @@ public final class SnapshotJoin {
         }
     }
 
-    /** Goes over to a newer state when nobody has this one any more, or it left the best branch. */
+    /** Switches to a newer state when no peer has this one any more, or it left the best branch. */
     private boolean moveOn() {
         boolean useless =
                 questions.areVainFor(target.hash()) || target.committedRoot().isEmpty();
@@ -217,14 +218,14 @@ public final class SnapshotJoin {
     }
 
     /**
-     * Work alone does not tell whose chain this is while only those met first showed one: at the easiest target, blocks cost
-     * seconds. So others get time to show more.
+     * Gives other peers time to show a better chain. The work shown by the first peers is not enough, because blocks at
+     * the easiest target take only seconds.
      */
     private boolean mayInstall() {
         return target.committedRoot().isPresent() && claims.isBestHeaderHere() && company.isComplete();
     }
 
-    /** What a question asked for may be asked elsewhere, unless it was already: then it is that question's. */
+    /** Allows the requested data to be requested from another peer, unless a newer request already covers it. */
     private void release(Message question) {
         if (question instanceof Message.GetStateChunk chunk
                 && target.is(chunk.block())
@@ -299,7 +300,10 @@ public final class SnapshotJoin {
         goOn();
     }
 
-    /** A part is held against those before it: a late one that others gave meanwhile can be neither proved nor blamed. */
+    /**
+     * A part is verified against the earlier parts. A late part that another peer has already delivered can be neither
+     * verified nor penalised.
+     */
     private boolean isWanted(Message.StateChunk answer) {
         return !answer.isPart() || plan.isNextPart(answer.first(), answer.part());
     }
@@ -321,8 +325,8 @@ public final class SnapshotJoin {
     }
 
     /**
-     * What a peer gave does not fit to the header that commits to it. That may be the header's lie, of which a peer on another
-     * branch knows nothing.
+     * Handles data that does not match the committing header. The header itself may be wrong, which a peer on another
+     * branch cannot know.
      */
     private void refuted(JoinPeer peer, BlockHash block, String what) {
         if (tips.proven(peer.link().key()).filter(target::isCommittedToBelow).isPresent()) {
@@ -364,7 +368,7 @@ public final class SnapshotJoin {
         }
     }
 
-    /** Undoes an import that nobody helps on. */
+    /** Undoes an import for which no peer delivers data. */
     private void goBack() {
         if (chain.undoImport()) {
             giveUp();

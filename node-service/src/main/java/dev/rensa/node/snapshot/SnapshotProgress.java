@@ -23,7 +23,7 @@ public record SnapshotProgress(State state, long baseHeight, int chunksDone) {
         CHUNKS,
         /** Has all accounts and puts the head there. */
         INSTALLING,
-        /** Nobody gave the rest for long: puts the accounts of block 0 back, to apply every block. */
+        /** No peer delivered the rest in time. Restores the accounts of block 0 to apply every block. */
         RETURNING
     }
 }

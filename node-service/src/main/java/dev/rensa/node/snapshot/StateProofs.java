@@ -32,11 +32,11 @@ final class StateProofs {
     }
 
     /**
-     * Whether every bucket of an answer has its root; of a part, whether it is the one behind those that are known already.
-     * Whatever number of parts an answer claims, what lies left of the new part is known leaf by leaf then, so no account
-     * can be left out.
+     * Whether every bucket of an answer has its root; of a part, whether it is the one after those that are known
+     * already. Whatever number of parts an answer claims, what lies left of the new part is known leaf by leaf then, so
+     * no account can be left out.
      *
-     * @param before roots of the parts of the first bucket that are here
+     * @param before roots of the parts of the first bucket that are stored
      */
     static boolean holds(Message.StateChunk answer, BucketRoots roots, List<Hash> before) {
         if (answer.isPart()) {

@@ -16,7 +16,7 @@
 /// Downloaded accounts become the ledger only after three seconds without a better branch, counted from the
 /// first peer that the node dialled itself, or after ten if all peers connected from outside. The best branch
 /// is checked again in the step that moves the head. Until then nothing is mined, and pushed blocks are only
-/// stored. If a branch with more work that parts below the base appears later, the node is not ready until its
+/// stored. If a branch with more work that forks below the base appears later, the node is not ready until its
 /// own branch has more work. An operator must decide which accounts are right.
 ///
 /// **Claims delay a join for a minute at most.** After a minute without 500 new headers, the node waits only
@@ -26,7 +26,7 @@
 /// detect that. Only a peer whose own tip is based on that header is banned for data that does not match it.
 ///
 /// **An import completes, or is undone.** The imported accounts replace those of the genesis. Each chunk and
-/// its progress are one write batch, and the new head is another, so a kill costs one chunk. During the import
+/// its progress are one write batch, and the new head is another, so a crash costs one chunk. During the import
 /// the head does not move, nothing is mined and no transaction is accepted. If peers move to a newer
 /// checkpoint, unchanged buckets stay. If connected peers deliver nothing for five minutes, the node restores
 /// the accounts of the genesis and applies every block.

@@ -33,7 +33,7 @@ final class RocksSettings implements AutoCloseable {
 
     private static final int MAX_OPEN_FILES = 512;
 
-    /** Ten bits a key: one look-up in a hundred of a key that is not there reads a block. */
+    /** Ten bits per key: one look-up in a hundred of a key that is not there reads a block. */
     private static final double BLOOM_BITS_PER_KEY = 10;
 
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
@@ -47,7 +47,7 @@ final class RocksSettings implements AutoCloseable {
                 .setMaxTotalWalSize(MAX_LOG_BYTES)
                 // Damage is an error at once, not a value that is quietly missing.
                 .setParanoidChecks(true)
-                // A record that a loss of power tore ends the log; SyncMark notices if that was not the tail.
+                // A record that a power loss tore ends the log; SyncMark notices if that was not the tail.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setMaxBackgroundJobs(2)
@@ -63,7 +63,7 @@ final class RocksSettings implements AutoCloseable {
         return keep(new ReadOptions()).setVerifyChecksums(true);
     }
 
-    /** Writes through the log to the operating system, which a kill of the process cannot take back. */
+    /** Writes through the log to the operating system, so the data survives a process crash. */
     WriteOptions writing() {
         return keep(new WriteOptions());
     }

@@ -46,7 +46,7 @@ public final class RocksStorage implements ChainStorage {
     private final WriteOptions logged;
     private final SyncMark synced;
 
-    /** Readers share it; closing takes it alone, since using a closed native object ends the process. */
+    /** Readers share this lock; closing takes it exclusively, since using a closed native object ends the process. */
     private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
 
     /** Guarded by {@link #lifetime}. */
@@ -54,7 +54,7 @@ public final class RocksStorage implements ChainStorage {
 
     private volatile boolean failed;
 
-    /** Held states, which must be let go before the database can close. */
+    /** Held states, which must be released before the database can close. */
     private final Set<HeldSnapshot> snapshots = ConcurrentHashMap.newKeySet();
 
     private RocksStorage(Path directory, boolean syncToDisk, StoreFormat format) {
@@ -74,7 +74,7 @@ public final class RocksStorage implements ChainStorage {
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
-            // Where there was a store once, files that are missing must not be taken for a new beginning.
+            // If a store existed here, missing files must not be mistaken for a new store.
             this.database = RocksDB.open(
                     settings.database().setCreateIfMissing(!SyncMark.exists(directory)),
                     files.toString(),
@@ -100,8 +100,8 @@ public final class RocksStorage implements ChainStorage {
     /**
      * Opens a data directory, or creates it. A store of an older format is converted first.
      *
-     * @throws StorageException if another process has it open, it is damaged, has lost what was confirmed, was written by
-     *     a newer node, or may not be written
+     * @throws StorageException if another process has it open, it is damaged, has lost what was confirmed, was written
+     *     by a newer node, or may not be written
      */
     public static RocksStorage open(Path directory) {
         return open(directory, true);
@@ -110,7 +110,7 @@ public final class RocksStorage implements ChainStorage {
     /**
      * Opens a data directory, or creates it.
      *
-     * @param syncToDisk whether {@link #sync} waits for the disk; without it a loss of power may take the last blocks, in
+     * @param syncToDisk whether {@link #sync} waits for the disk; without it a power loss may take the last blocks, in
      *     order, and the node fetches them again
      * @throws StorageException as {@link #open(Path)}
      */
@@ -235,7 +235,7 @@ public final class RocksStorage implements ChainStorage {
     }
 
     /**
-     * Reads every file through and holds it against its checksums.
+     * Reads every file and verifies its checksums.
      *
      * @throws StorageException naming the first file that is not as it was written
      */
@@ -246,7 +246,7 @@ public final class RocksStorage implements ChainStorage {
         });
     }
 
-    /** Closes it. After an earlier failure it says nothing of what that failure makes impossible. */
+    /** Closes the store. Errors that result from an earlier failure are not reported. */
     @Override
     public void close() {
         lifetime.writeLock().lock();
@@ -300,7 +300,7 @@ public final class RocksStorage implements ChainStorage {
         }
     }
 
-    /** A state that is held until somebody, or the storage, closes it. */
+    /** A state that is held until its user or the storage closes it. */
     private final class HeldSnapshot extends SnapshotReader implements StorageSnapshot {
         private final Snapshot snapshot;
         private final ReadOptions options;

@@ -54,8 +54,8 @@ final class StoreFormat {
      * Creates the directory where it is missing, and brings a store of an older format to this one.
      *
      * @return the folder of the database, which may not exist yet
-     * @throws StorageException if it was written by a newer node or before the first release, is not a node's, or cannot be
-     *     read or written
+     * @throws StorageException if it was written by a newer node or before the first release, is not a node's, or
+     *     cannot be read or written
      */
     Path ensure(Path directory) {
         try {
@@ -108,7 +108,7 @@ final class StoreFormat {
             LOG.infof("The store in %s has format %d now", directory, version);
         }
         for (int former = OLDEST; former < version; former++) {
-            // A kill right after an earlier migration may have left it.
+            // A crash right after an earlier migration may have left it.
             StoreMigration.delete(database(directory, former));
         }
     }
@@ -146,7 +146,9 @@ final class StoreFormat {
                 cause);
     }
 
-    /** Aside, to the medium, and into place: neither a kill nor a loss of power may leave an empty file. */
+    /**
+     * Writes a temporary file, syncs it and renames it, so that neither a crash nor a power loss leaves an empty file.
+     */
     private static void write(Path file, int version) throws IOException {
         Path unfinished = file.resolveSibling(FILE + ".new");
         ByteBuffer text = ByteBuffer.wrap((version + "\n").getBytes(StandardCharsets.US_ASCII));

@@ -31,8 +31,8 @@ final class SyncMark implements AutoCloseable {
     }
 
     /**
-     * Whether the store in this directory was ever synced: then one that is not there any more is lost, not new. The file
-     * alone says nothing, for it is made before there is anything to confirm.
+     * Whether the store in this directory was ever synced. If so, a missing store is lost and not new. The existence of
+     * the file is not enough, because it is created before the first sync.
      */
     static boolean exists(Path directory) {
         Path file = directory.resolve(FILE);
@@ -77,7 +77,7 @@ final class SyncMark implements AutoCloseable {
         return new StorageException("the file " + file + " cannot be opened: " + DiskErrors.advice(cause), cause);
     }
 
-    /** Everything up to this change is on the medium. */
+    /** Everything up to this change is on disk. */
     void advance(long synced) {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).putLong(synced);
         bytes.putInt(checksum(bytes.array())).flip();
@@ -90,11 +90,11 @@ final class SyncMark implements AutoCloseable {
         }
     }
 
-    /** A mark that a loss of power has torn says nothing. */
+    /** Ignores a mark that a power loss has torn. */
     private static long read(FileChannel channel) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
         while (bytes.hasRemaining() && channel.read(bytes, bytes.position()) >= 0) {
-            // A file may be handed over in pieces.
+            // A read may return only a part of the file.
         }
         if (bytes.hasRemaining() || bytes.getInt(Long.BYTES) != checksum(bytes.array())) {
             return 0;

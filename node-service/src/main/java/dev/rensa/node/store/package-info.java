@@ -3,7 +3,7 @@
 /// **Why RocksDB.** It had the fastest synced writes of all compared stores (357,000 puts per second; LMDB
 /// 68,000, SQLite 39,000). One write batch over several column families makes a block atomic.
 ///
-/// **Durability.** The batch of a block is in RocksDB's log before anyone is told about it, so a killed process
+/// **Durability.** The batch of a block is in RocksDB's log before anyone is told about it, so a crashed process
 /// loses nothing. The log is flushed to the disk once after each move of the head. While the node is more than
 /// 64 blocks behind, it is flushed once per 1,024 blocks or 16 MiB. A loss of power then costs only blocks that
 /// can be downloaded again.

@@ -17,7 +17,7 @@ public interface BlockIntake {
     /**
      * Offers blocks that are checked as one piece of work.
      *
-     * @param whenDone called once a block, in their order, on the writer thread and never within this call
+     * @param whenDone called once per block, in their order, on the writer thread and never within this call
      */
     void offer(List<UncheckedBlock> blocks, NodeKey from, BiConsumer<BlockHash, BlockOutcome> whenDone);
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class BlockServer {
 
-    /** Blocks below the head of which single transactions are given: whoever misses more asks for bodies. */
+    /** How many blocks below the head single transactions are served for. A peer that lags further requests bodies. */
     static final int GIVEN_BELOW_HEAD = 16;
 
     private final ChainView chain;
@@ -43,7 +43,8 @@ final class BlockServer {
 
     /**
      * Answers {@link Message.GetHeaders}, {@link Message.GetBodies} and {@link Message.GetBlockTransactions} when it is
-     * their turn and the link takes it. Where too many questions for transactions wait, the block is told not to be here.
+     * their turn and the link takes it. Where too many requests for transactions wait, the block is reported as
+     * unavailable.
      */
     void asked(PeerLink link, Message question) {
         boolean single = asksForTransactions(question);
@@ -61,7 +62,7 @@ final class BlockServer {
         return question instanceof Message.GetBlockTransactions;
     }
 
-    /** Runs away from the writer: it reads the store and fills a frame. */
+    /** Runs off the writer thread: it reads the store and fills a frame. */
     private Optional<Message> answer(PeerLink link, Message question, boolean briefly) {
         return switch (question) {
             case Message.GetHeaders(List<BlockHash> locator) ->
@@ -74,7 +75,7 @@ final class BlockServer {
         };
     }
 
-    /** Transactions of a block that was connected here of late; none if it was not. */
+    /** Transactions of a block that was connected here recently; none if it was not. */
     private Optional<Message> transactions(PeerLink link, Message.GetBlockTransactions question) {
         List<Transaction> transactions = chain.find(question.block())
                 .filter(entry -> entry.state() == BlockState.CONNECTED

@@ -34,19 +34,19 @@ final class BodySync {
     /** How long a peer may take for a request, beside the time for its bytes, before others are asked. */
     static final long TIMEOUT_MILLIS = 2_000;
 
-    /** Bytes a millisecond that a peer should bring at least: some 8 Mbit/s. */
+    /** Bytes a millisecond that a peer should bring at least: about 8 Mbit/s. */
     static final long PATIENT_BYTES_PER_MILLI = 1_000;
 
-    /** Before this, nobody else is asked for what all wait for; later, as soon as a peer has nothing else to do. */
+    /** After this time, the lowest missing body is also requested from an idle peer. */
     static final long OVERTAKE_MILLIS = 500;
 
-    /** Bytes of bodies that are being checked; meanwhile no more are asked for. Some seconds of work for two cores. */
+    /** Bytes of bodies that are being checked; meanwhile no more are asked for. A few seconds of work for two cores. */
     static final long MAX_CHECKING_BYTES = 16L << 20;
 
-    /** Bytes of bodies that were probably asked for and are not here yet. */
+    /** Estimated bytes of bodies that are requested and not yet received. */
     static final long MAX_FLYING_BYTES = 32L << 20;
 
-    /** Small bodies are checked together up to this many bytes, which is some ten milliseconds of work. */
+    /** Small bodies are checked together up to this many bytes, which is about ten milliseconds of work. */
     static final int GROUP_BYTES = 64 << 10;
 
     /** Pause before a peer is asked again for a body that it did not have or that was wrong. */
@@ -73,7 +73,7 @@ final class BodySync {
     private long flyingBytes;
     private long checkingBytes;
 
-    /** Size of a body as the last ones were. */
+    /** The typical size of recent bodies. */
     private long usualBytes = MIN_USUAL_BYTES;
 
     private boolean lookingAgain;
@@ -96,7 +96,7 @@ final class BodySync {
         this.peers = peers;
     }
 
-    /** Bytes of bodies that were received and are not judged yet. */
+    /** Bytes of bodies that were received and are not validated yet. */
     long checkingBytes() {
         return checkingBytes;
     }
@@ -204,10 +204,7 @@ final class BodySync {
         return Math.min(bodies * largest, MessageLimits.BODIES_FILL_BYTES + largest);
     }
 
-    /**
-     * When a peer has nothing else to do and the lowest missing body is long on its way, it is asked for that too: the
-     * slowest of many must not decide how fast all go.
-     */
+    /** Also requests an overdue lowest body from an idle peer, so that the slowest peer does not set the pace. */
     private void overtake(List<SyncPeer> free) {
         Optional<BlockEntry> lowest = window.lowest();
         BodyRequest slow = lowest.isEmpty() ? null : flying.get(lowest.get().hash());
@@ -267,7 +264,7 @@ final class BodySync {
     private void noteAnswer(SyncPeer peer, BodyRequest request, List<EncodedBody> bodies) {
         BlockHash first = request.hashes.iterator().next();
         if (bodies.stream().noneMatch(body -> body.block().equals(first))) {
-            // Only what is behind the first may be left out for its size: the peer does not have it.
+            // The first body is never omitted for its size, so the peer does not have it.
             peer.lacks(first, clock.millis() + LACKING_MILLIS);
             if (first.equals(peer.tip())) {
                 peer.doubt();
@@ -279,7 +276,7 @@ final class BodySync {
         peer.noteSpeed(request, bytes, clock.millis() - request.sentMillis());
     }
 
-    /** P-18 of docs/protocol-peers.md: bodies come in the order of asking, each once, and none beside them. */
+    /** P-18 of docs/protocol-peers.md: bodies come in request order, each once, and none beside them. */
     private static boolean isAnswer(List<EncodedBody> bodies, BodyRequest request) {
         Iterator<BlockHash> asked = request.hashes.iterator();
         for (EncodedBody body : bodies) {
@@ -329,7 +326,7 @@ final class BodySync {
             case BlockOutcome.Known _ -> {}
             case BlockOutcome.Rejected(Rejection rejection, var changes) -> refused(peer, block, rejection);
         }
-        // Arrivals ask for more; here it is enough to go on where too much was being checked, or nothing is left.
+        // Arrivals ask for more; here it is enough to continue where too much was being checked, or nothing is left.
         if (checking.isEmpty() || (wasFull && checkingBytes < MAX_CHECKING_BYTES)) {
             ask();
         }
@@ -340,14 +337,14 @@ final class BodySync {
         if (rejection.reason().fault() == Fault.OURS) {
             listener.branchRefused(peer.link().key(), rejection);
         } else if (rejection.reason().fault() == Fault.SENDER && state.equals(Optional.of(BlockState.HEADER_ONLY))) {
-            // docs/protocol.md, block bodies: the root binds the body to the header, so a wrong body says nothing of
+            // docs/protocol.md, block bodies: the root binds the body to the header, so a wrong body says nothing about
             // the block. Others may have the right one.
             peer.lacks(block, clock.millis() + LACKING_MILLIS);
             window.giveBack(block);
             peer.doubt();
             peer.link().penalise(100, rejection);
         } else if (rejection.reason().fault() == Fault.SENDER && state.equals(Optional.of(BlockState.INVALID))) {
-            // What was refused may also be another block of the branch, fetched from somebody else before.
+            // What was refused may also be another block of the branch, fetched from another peer before.
             peer.doubt();
             peer.link().penalise(100, rejection);
         }

@@ -24,16 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchWindow {
 
-    /** How far behind the first missing body others are fetched. They are stored when they arrive, not held in memory. */
+    /**
+     * How far beyond the first missing body others are fetched. They are stored when they arrive, not held in memory.
+     */
     static final int WINDOW = 2_048;
 
-    /** Heights that are worth a look into the store of their own. */
+    /** The minimum number of heights that is worth a separate store query. */
     private static final int STEP = 64;
 
-    /** Longest branch other than the best that is looked at. */
+    /** Longest branch other than the best that is checked. */
     static final int MAX_BRANCH = 20_000;
 
-    /** Pause before the branches of peers are looked at again: it means walking them. */
+    /** Pause before the branches of peers are checked again: it means walking them. */
     static final long BRANCH_PAUSE_MILLIS = 250;
 
     /** Stands for another branch than the best header's. */
@@ -59,7 +61,7 @@ final class FetchWindow {
         this.clock = clock;
     }
 
-    /** What to ask for, ascending; whoever asks for one takes it away. */
+    /** The bodies to request, ascending. The caller removes those that it requests. */
     Collection<BlockEntry> unasked() {
         return unasked;
     }
@@ -78,7 +80,7 @@ final class FetchWindow {
     }
 
     /**
-     * Looks what there is to ask for.
+     * Updates the bodies to request.
      *
      * @param obtainable whether some peer may have a body
      * @param underWay whether a body was asked for or is being checked

@@ -33,22 +33,22 @@ final class HeaderSync {
     static final long TIMEOUT_MILLIS = 5_000;
 
     /**
-     * Most peers that are asked at once, each for another tip: one that does not answer must not hold up the others. One
-     * place is kept for a peer that this node dialled, for all others may be one and the same.
+     * Maximum number of peers that are asked at once, each for another tip: one that does not answer must not hold up
+     * the others. One slot is reserved for an outbound peer, because all inbound peers may belong to one attacker.
      */
     static final int MAX_REQUESTS = 3;
 
-    /** A claim costs nothing, so it brings nobody's turn forward: who has waited longest is next. */
+    /** The peer that has waited longest is next. Claims are free, so they give no priority. */
     private static final Comparator<SyncPeer> NEXT = Comparator.comparingLong(SyncPeer::waitingSinceMillis)
             .thenComparing(SyncPeer::work, Comparator.reverseOrder());
 
     /** Pause before a peer whose headers were refused is asked again. */
     static final long REFUSED_PAUSE_MILLIS = 10_000;
 
-    /** Longest pause for headers whose time has not come. */
+    /** Longest pause for headers that are dated in the future. */
     static final long TOO_EARLY_PAUSE_MILLIS = 5_000;
 
-    /** Pause before a branch that is refused for its depth is looked at again. */
+    /** Pause before a branch that is refused for its depth is checked again. */
     static final long TOO_DEEP_PAUSE_MILLIS = 10 * 60_000;
 
     private final Chain chain;
@@ -63,7 +63,7 @@ final class HeaderSync {
         this.listener = listener;
     }
 
-    /** Takes note of an announced tip, and of its header if that fits to what is here. */
+    /** Records an announced tip, and its header if that connects to a known one. */
     void announced(SyncPeer peer, BlockHeader header, Work work) {
         peer.claims(header.hash(), header.height(), work);
         if (!proveTip(peer) && chain.find(header.parent()).isPresent()) {
@@ -98,7 +98,7 @@ final class HeaderSync {
         return asked.size() < MAX_REQUESTS && (peer.isDialled() || ofOthers < MAX_REQUESTS - 1);
     }
 
-    /** Whether all who came by then and claim more than we know have had the time that there is for an answer. */
+    /** Whether all peers that connected by then and claim a better tip have had time to respond. */
     boolean hadTheirTurn(Collection<SyncPeer> peers, long byMillis) {
         return peers.stream()
                 .filter(peer -> peer.connectedMillis() <= byMillis && !peer.isDoubted())
@@ -179,7 +179,7 @@ final class HeaderSync {
             return;
         }
         if (!proof.branch().isFollowedBy(headers)) {
-            // It sends something else than before: its chain changed meanwhile, and it is asked anew.
+            // The headers differ from the first download. The peer's chain has changed, so ask again.
             pause(peer, REFUSED_PAUSE_MILLIS);
             return;
         }
@@ -192,7 +192,7 @@ final class HeaderSync {
                 peer.headerProof = new HeaderProof(branch, true, 0);
                 ask(peer, Optional.empty(), Optional.of(branch.fork()), peers);
             }
-            // They came from somebody else meanwhile: it is asked anew.
+            // The headers arrived from another peer meanwhile, so ask again.
             case HeaderOutcome.Accepted _ -> pause(peer, REFUSED_PAUSE_MILLIS);
             case HeaderOutcome.Rejected(int index, Rejection why) -> refused(peer, headers.get(index), why);
         }
@@ -230,7 +230,7 @@ final class HeaderSync {
         peer.headersNotBeforeMillis = clock.millis() + millis;
     }
 
-    /** Takes the peer by its word if its tip is known here; false if it is not. */
+    /** Marks the peer's tip as proven if its header is known. Returns false otherwise. */
     boolean proveTip(SyncPeer peer) {
         Optional<BlockEntry> entry = chain.find(peer.tip());
         entry.ifPresent(known -> {
@@ -298,7 +298,7 @@ final class HeaderSync {
         ask(peers);
     }
 
-    /** Whether a full answer led on, so that asking again ends some day. */
+    /** Whether a full response made progress, so that repeated requests terminate. */
     private static boolean isBeyond(BlockEntry last, Optional<BlockEntry> continuation) {
         return continuation
                 .map(from -> last.header().height() > from.header().height())
@@ -312,7 +312,7 @@ final class HeaderSync {
         if (proven.work().compareTo(request.work()) < 0) {
             blameForClaim(peer);
         } else if (peer.tip().equals(request.tip())) {
-            // It may have told of another tip since: an answer is put together beside what is announced.
+            // The peer may have announced another tip meanwhile, because responses and announcements are independent.
             peer.proves(last);
         }
     }

@@ -12,13 +12,15 @@ import java.math.BigInteger;
  */
 final class Readiness {
 
-    /** Blocks of today's work that may be missing for a node to become ready. */
+    /** Blocks of current work that may be missing for a node to become ready. */
     static final int READY_WITHIN = 2;
 
-    /** Blocks of today's work that must be missing for it to stop being so. */
+    /** Blocks of current work that must be missing for it to stop being so. */
     static final int UNREADY_BEYOND = 20;
 
-    /** How long neither the head nor the lowest missing body may move: three times what a silent peer has for an answer. */
+    /**
+     * How long neither the head nor the lowest missing body may move: three times what a silent peer has for an answer.
+     */
     static final long PATIENCE_MILLIS = 60_000;
 
     private boolean ready = true;
@@ -28,13 +30,13 @@ final class Readiness {
     private long movedMillis;
 
     /**
-     * Looks again.
+     * Updates the readiness.
      *
      * @param best the most work that valid headers prove
-     * @param missing height of the lowest block of the best header's branch whose body is not here
+     * @param missing height of the lowest block of the best header's branch whose body is not stored
      */
     boolean update(ChainHead newHead, Work best, long missing, long nowMillis) {
-        // Once it goes on by itself its own blocks are no sign of the missing ones.
+        // Once the node continues without the missing bodies, its own blocks do not count as progress on them.
         boolean moved = missing != firstMissing || (!withheld && !newHead.hash().equals(head));
         if (moved || (ready && !withheld)) {
             movedMillis = nowMillis;

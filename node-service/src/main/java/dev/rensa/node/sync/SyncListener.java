@@ -8,8 +8,8 @@ import dev.rensa.protocol.verdict.Rejection;
 public interface SyncListener {
 
     /**
-     * A peer is on a branch that we do not follow although it has more work: see the limit that the rejection names.
-     * Somebody must decide by hand.
+     * A peer is on a branch that we do not follow although it has more work: see the limit that the rejection names. An
+     * operator must decide.
      */
     void branchRefused(NodeKey peer, Rejection rejection);
 }

@@ -29,13 +29,16 @@ final class SyncPeer {
 
     static final long MIN_BATCH_BYTES = 16 << 10;
 
-    /** Most bytes of one request: two of them keep any link busy, and others can take over what a peer leaves. */
+    /**
+     * Maximum number of bytes of one request: two of them keep any link busy, and others can take over what a peer
+     * leaves.
+     */
     static final long MAX_BATCH_BYTES = 2 << 20;
 
-    /** Answered faster than this, the next request to the peer is twice as large; slower than four times this, half. */
+    /** A faster response doubles the next request to the peer. One that is four times slower halves it. */
     static final long BRISK_MILLIS = 250;
 
-    /** Most requests for bodies that are open at a peer: one on its way while the other is answered. */
+    /** Maximum number of requests for bodies that are open at a peer: one on its way while the other is answered. */
     static final int MAX_BODY_REQUESTS = 2;
 
     /** Bodies that a peer was found to lack; the oldest are forgotten. */
@@ -56,7 +59,7 @@ final class SyncPeer {
 
     private boolean askedForHeaders;
 
-    /** The open question for headers, if any. */
+    /** The open request for headers, if any. */
     @Nullable
     HeaderRequest headerRequest;
 
@@ -64,7 +67,7 @@ final class SyncPeer {
     @Nullable
     HeaderProof headerProof;
 
-    /** Whether that question has waited for longer than others should. */
+    /** Whether that request has waited for longer than others should. */
     boolean headersOverdue;
 
     /** When the peer may be asked for headers again, after it gave reason to wait. */
@@ -73,11 +76,11 @@ final class SyncPeer {
     /** How many bytes of bodies to ask for at once. It follows the peer's speed. */
     private long batchBytes = FIRST_BATCH_BYTES;
 
-    /** Bytes of bodies a second, of the last answers; 0 before the first. */
+    /** Bytes of bodies per second, of the last answers; 0 before the first. */
     private long bytesPerSecond;
 
     /**
-     * A question for headers.
+     * A request for headers.
      *
      * @param continuation the last header of the answer before, if this asks for what follows it
      * @param tip what the peer claimed to have when it was asked, and its work
@@ -93,7 +96,7 @@ final class SyncPeer {
      */
     record HeaderProof(HeaderBranch branch, boolean storing, int passed) {}
 
-    /** A question for bodies. */
+    /** A request for bodies. */
     static final class BodyRequest extends PendingRequest {
         final Set<BlockHash> hashes;
         final long expectedBytes;
@@ -102,7 +105,7 @@ final class SyncPeer {
         /** Whether this is one of two requests for the same, because all waited for it. */
         boolean overtaken;
 
-        /** Takes the hashes in the order of asking, and what their bodies will probably take. */
+        /** Takes the hashes in request order, and what their bodies will probably take. */
         BodyRequest(Message.GetBodies question, long expectedBytes, long sentMillis) {
             super(question, sentMillis);
             this.hashes = new LinkedHashSet<>(question.hashes());
@@ -124,7 +127,7 @@ final class SyncPeer {
         return link;
     }
 
-    /** Whether this node chose it, not it this node. */
+    /** Whether the connection is outbound. */
     boolean isDialled() {
         return link.info().outbound();
     }
@@ -164,7 +167,7 @@ final class SyncPeer {
         return new PeerTip(link, height, tip, work);
     }
 
-    /** It told of a tip that is not known here. */
+    /** It announced a tip that is not known here. */
     void claims(BlockHash newTip, long newHeight, Work newWork) {
         moveTo(newTip, newHeight, newWork);
     }
@@ -183,7 +186,7 @@ final class SyncPeer {
         work = newWork;
     }
 
-    /** Its claims do not count until it proves one: it did not answer, or what it answered did not bear them out. */
+    /** Its claims do not count until it proves one: it did not answer, or what it answered did not confirm them. */
     void doubt() {
         doubted = true;
     }
@@ -215,7 +218,7 @@ final class SyncPeer {
         return batchBytes;
     }
 
-    /** Measured speed in bytes a second; 0 before the first answer. */
+    /** Measured speed in bytes per second; 0 before the first answer. */
     long bytesPerSecond() {
         return bytesPerSecond;
     }
@@ -226,7 +229,7 @@ final class SyncPeer {
         bytesPerSecond /= 2;
     }
 
-    /** It answered with so many bytes of bodies after so long a time. */
+    /** Records the size and duration of a response. */
     void noteSpeed(BodyRequest request, long bytes, long elapsedMillis) {
         long speed = bytes * 1_000 / Math.max(1, elapsedMillis);
         bytesPerSecond = bytesPerSecond == 0 ? speed : (3 * bytesPerSecond + speed) / 4;

@@ -25,7 +25,7 @@ public record SyncProgress(
         boolean ready,
         boolean withheld) {
 
-    /** The same of a node that must not be relied on for another reason. */
+    /** A copy that is marked as not ready, for a reason other than sync. */
     public SyncProgress notReady() {
         return new SyncProgress(
                 state, height, headerHeight, targetHeight, transactionsPerSecond, remainingMillis, false, withheld);

@@ -46,8 +46,8 @@ public final class Synchroniser {
     /**
      * Knows no peer yet.
      *
-     * @param serving where peers' questions are answered
-     * @param comingOtherwise blocks whose bodies are on another way here and are not asked for meanwhile
+     * @param serving where peers' requests are answered
+     * @param comingOtherwise blocks whose bodies arrive by another route and are not asked for meanwhile
      */
     public Synchroniser(
             Chain chain,
@@ -82,7 +82,7 @@ public final class Synchroniser {
         }
     }
 
-    /** A peer told of its tip. */
+    /** A peer announced its tip. */
     public void announced(PeerLink link, BlockHeader header, Work work) {
         SyncPeer peer = peers.get(link.key());
         if (peer != null) {
@@ -126,12 +126,12 @@ public final class Synchroniser {
         speed.note(clock.millis(), blocks.size(), transactions);
     }
 
-    /** Bytes of bodies that were received and are not judged yet. From any thread. */
+    /** Bytes of bodies that were received and are not validated yet. From any thread. */
     public long checkingBytes() {
         return checkingBytes;
     }
 
-    /** A block that was taken from this peer breaks a rule, as its turn to be judged shows. */
+    /** A stored block from this peer turned out to be invalid. */
     public void foundInvalid(NodeKey from, Rejection why) {
         SyncPeer peer = peers.get(from);
         if (peer != null) {
@@ -145,7 +145,7 @@ public final class Synchroniser {
         updateProgress();
     }
 
-    /** To be called every few seconds: asks again what did not pass or whose time had not come, and lets silent peers go. */
+    /** To be called every few seconds. Retries unsent and premature requests, and disconnects silent peers. */
     public void tick() {
         for (SyncPeer peer : List.copyOf(peers.values())) {
             PendingRequest.endIfSilent(peer.link(), peer.oldestQuestionMillis(), clock.millis());
@@ -153,12 +153,12 @@ public final class Synchroniser {
         goOn();
     }
 
-    /** A body that was coming otherwise is not: it is asked for now. */
+    /** Requests a body that is no longer expected by another route. */
     public void fetch() {
         goOn();
     }
 
-    /** Whether a peer's tip is at most this many blocks of today's work behind our head. */
+    /** Whether a peer's tip is at most this many blocks of current work behind our head. */
     public boolean isNear(NodeKey key, int blocks) {
         SyncPeer peer = peers.get(key);
         ChainHead head = chain.head();
@@ -201,8 +201,8 @@ public final class Synchroniser {
     }
 
     /**
-     * What peers claim is shown as the target, but only headers whose work was checked make this node unready: else anybody
-     * could stop it from mining by claiming much.
+     * What peers claim is shown as the target, but only headers whose work was checked make this node unready.
+     * Otherwise any peer could stop its mining with a false claim.
      */
     private SyncProgress measure() {
         ChainHead head = chain.head();

@@ -3,8 +3,8 @@
 /// **Headers first.** The work of a header is checked before its body is requested. A peer cannot cause large
 /// downloads with claims alone.
 ///
-/// **Every question for blocks gets a response, in order, even if it is empty.** A late response is still
-/// understood, and a peer that never responds never becomes free for another question. An empty response says
+/// **Every request for blocks gets a response, in order, even if it is empty.** A late response is still
+/// understood, and a peer that never responds never becomes free for another request. An empty response says
 /// immediately what a timeout would say seconds later.
 ///
 /// **The best header may have no body.** Its miner may have failed, or may withhold the block. The node then
@@ -17,7 +17,7 @@
 /// checked and 32 MiB requested.
 ///
 /// **The lowest missing body is requested from two peers.** It decides when the chain advances. After half a
-/// second, an idle second peer gets the same question, and the first response counts. A slow peer then costs
+/// second, an idle second peer gets the same request, and the first response counts. A slow peer then costs
 /// half a second instead of a timeout.
 ///
 /// **One peer cannot use up the response memory.** A peer has one response under way at a time. When 32 MiB are
@@ -27,10 +27,10 @@
 /// **Withheld bodies delay a node for 60 s at most.** A node that is more than 20 blocks of work behind valid
 /// headers is neither ready nor mining. If neither its head nor the lowest missing body changes for a minute,
 /// it becomes ready on the best branch that it has, and reports `bodiesWithheld`. Without this limit, a miner
-/// that withholds a few blocks could stop every node for good. A branch that arrives later is still followed.
+/// that withholds a few blocks could stop every node permanently. A branch that arrives later is still followed.
 ///
 /// **Claims do not decide who is asked.** A claimed height costs nothing. The peer that has waited longest is
-/// asked next for headers, and one of three parallel questions is reserved for peers that this node dialled.
+/// asked next for headers, and one of three parallel requests is reserved for peers that this node dialled.
 @NullMarked
 package dev.rensa.node.sync;
 

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a node says of an account, held against a header alone. */
+/** Verifies account proofs against a header only. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class AccountProofApiTest {
@@ -116,7 +116,7 @@ class AccountProofApiTest {
 
     private static Optional<AccountState> verify(String answer, PublicKey key) {
         BlockHeader header = header(answer);
-        // What a light client has: the header as some other source tells it, by its height.
+        // Like a light client, get the header by its height from a separate source.
         String hash = get("/blocks/" + header.height()).extract().path("hash");
         assertThat(header.hash().toHex()).isEqualTo(hash);
         return verifyAgainst(answer, header, key);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Large answers over real connections, whose readers take them or not. */
+/** Large responses over real connections, with clients that do or do not read them. */
 class AnswerBudgetTest {
     /** More than the buffers of a connection hold. */
     private static final int ANSWER_BYTES = 16 << 20;

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the tests of the API say to the node again and again. */
+/** Common requests of the API tests. */
 final class ApiClient {
 
     private ApiClient() {}

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What bodies hold of the memory, and how fast they must come. */
+/** The memory use and the minimum speed of request bodies. */
 class ArrivingBodyTest {
     private static final int MIB = 1 << 20;
     private static final long LOOK_MILLIS = 500;

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is wrong with a request, the answer is a problem document that says what. */
+/** Every invalid request gets a problem document that names the error. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class BadInputTest {
@@ -235,7 +235,7 @@ class BadInputTest {
         }
     }
 
-    /** Two of the largest bodies at once are all that there is memory for; who hangs up frees it. */
+    /** The memory holds two bodies of maximum size. A disconnect releases it. */
     @Test
     void shouldBoundTheBodiesOfAllRequestsTogether() throws IOException {
         byte[] transfer = TestNetwork.transfer(25, 0, 1, 10).toBytes();

@@ -26,7 +26,7 @@ final class EventClient implements AutoCloseable {
     /** The headers, a line each. */
     final List<String> head = new ArrayList<>();
 
-    /** The last id that was told, be it with an event or a comment. */
+    /** The last id received with an event or a comment. */
     String lastId = "";
 
     EventClient(URI events, Optional<String> lastEventId) throws IOException {
@@ -43,7 +43,7 @@ final class EventClient implements AutoCloseable {
         }
     }
 
-    /** The next event; sizes of chunks and comments are passed over, but for ids. */
+    /** The next event; sizes of chunks and comments are skipped, but for ids. */
     Event next() throws IOException {
         String name = "";
         String data = "";
@@ -66,7 +66,7 @@ final class EventClient implements AutoCloseable {
         throw new IOException("no event within " + MAX_LINES + " lines or " + READ_TIMEOUT_MILLIS + " ms");
     }
 
-    /** Reads until an id was told. */
+    /** Reads until an id was received. */
     String awaitId() throws IOException {
         for (int i = 0; i < MAX_LINES && lastId.isEmpty(); i++) {
             String line = lines.readLine();

@@ -22,7 +22,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What clients get who are quick, slow, stuck, or come back. The clock stands still unless a test moves it. */
+/**
+ * The events that fast, slow, stuck and reconnecting clients receive. The clock stands still unless a test moves it.
+ */
 class EventStreamTest {
 
     private static final long BOUND_SECONDS = 20;

@@ -118,7 +118,7 @@ class EventsApiTest {
                 .isFalse();
     }
 
-    /** The connection breaks again and again while transactions come in; what is read is as if it never had. */
+    /** The connection breaks repeatedly while transactions come in; what is read is as if it never had. */
     @Test
     void shouldResumeUnderLoadWithoutGapAndDuplicate() throws Exception {
         String begin;

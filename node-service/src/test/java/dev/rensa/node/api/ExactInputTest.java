@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a request says is understood exactly or refused with the name of what is wrong; nothing is guessed. */
+/** A request is either unambiguous or rejected with the name of the invalid part. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class ExactInputTest {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who may make a large answer, and who waits. */
+/** Which requests get a ticket for a large response, and which wait. */
 class LargeResponseLimitTest {
     private final LargeResponseLimit answers = new LargeResponseLimit(2, 2);
     private final List<String> granted = new ArrayList<>();

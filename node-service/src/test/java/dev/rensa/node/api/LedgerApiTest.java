@@ -98,7 +98,7 @@ class LedgerApiTest {
         submit(transfer).statusCode(200).body("state", equalTo("known"));
     }
 
-    /** What one node tells of a transaction can be handed to another as it is. */
+    /** A transaction from one node's response can be submitted to another unchanged. */
     @Test
     void shouldTakeBackWhatItTellsOfATransaction() {
         Transaction transfer = TestNetwork.transfer(41, 0, 700, 10);

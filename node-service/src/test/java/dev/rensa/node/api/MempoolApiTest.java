@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the node tells of those that wait, and of one that would. */
+/** The API for waiting transactions and dry runs. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class MempoolApiTest {

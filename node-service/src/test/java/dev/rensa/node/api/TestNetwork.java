@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A network of one node for the tests of the API: every hash but one in two is a block, blocks are mined by hand, and
- * some accounts own 1,000 coins each. A test takes accounts of its own, since all share the node.
+ * A network of one node for the tests of the API: every second hash is a block, blocks are mined by hand, and some
+ * accounts own 1,000 coins each. A test takes accounts of its own, since all share the node.
  */
 public final class TestNetwork implements QuarkusTestResourceLifecycleManager {
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** What a node says of its surroundings, and how often. */
+/** Which environment problems a node logs, and how often. */
 class EnvironmentCheckTest {
 
     private final List<String> lines = new ArrayList<>();

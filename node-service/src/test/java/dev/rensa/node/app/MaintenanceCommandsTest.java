@@ -25,7 +25,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands on the data directory of a node that is stopped, with what they say and the status they end with. */
+/** The output and exit status of the maintenance commands. */
 class MaintenanceCommandsTest {
     @TempDir
     private Path directory;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a mempool between two runs of a node, and while it runs. */
+/** Saving and restoring the mempool. */
 class MempoolFileTest {
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(3, 7);
     private static final List<Transaction> WAITING = List.of(transfer(0, 0), transfer(0, 1), transfer(1, 0));

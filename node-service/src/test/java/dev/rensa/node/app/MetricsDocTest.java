@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/metrics.md to what a node measures. */
+/** Checks docs/metrics.md against the node's meters. */
 @QuarkusTest
 @QuarkusTestResource(TestNetwork.class)
 class MetricsDocTest {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the settings of an operator become for the peers' transport and for names. */
+/** Converts the operator's settings for the peer transport and name resolution. */
 class NodeSettingsTest {
     private static final NodeKey OWN = new NodeKey(TestNetwork.account(0));
     private static final NodeKey ANNE = new NodeKey(TestNetwork.account(1));

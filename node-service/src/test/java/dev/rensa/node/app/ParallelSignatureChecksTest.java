@@ -62,7 +62,7 @@ class ParallelSignatureChecksTest {
             runWriter();
         }
 
-        // The chunk that was under way when the block came goes on; everything else waits for the block.
+        // The chunk that was in progress when the block came continues; everything else waits for the block.
         assertThat(done).containsExactly("under way", "block", "transactions");
         assertThat(order.subList(1, 101)).allMatch(nonce -> nonce >= 1_001);
     }

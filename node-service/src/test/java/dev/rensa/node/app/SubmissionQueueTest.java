@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens on the writer, nobody who submitted waits for ever and nothing counts as waiting for ever. */
+/** Every submission completes and stops counting as waiting, whatever happens on the writer. */
 class SubmissionQueueTest {
 
     private static final long BOUND_SECONDS = 20;

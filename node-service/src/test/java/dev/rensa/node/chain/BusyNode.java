@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/** A node that mines block upon block of transfers, on whatever its storage holds, until somebody kills it. */
+/** A node that keeps mining blocks of transfers on top of its storage until it is killed. */
 public final class BusyNode {
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(20, 7);
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000_000L;

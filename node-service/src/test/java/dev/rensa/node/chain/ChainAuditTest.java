@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An audit passes what a life with reorganisations leaves behind, and finds whatever is altered in it. */
+/** An audit accepts a store with a history of reorganisations, and detects every alteration. */
 class ChainAuditTest {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
 

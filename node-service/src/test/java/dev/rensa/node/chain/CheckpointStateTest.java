@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is said of accounts in a bucket that somebody has made large. */
+/** Proofs of accounts in a large bucket. */
 class CheckpointStateTest {
     private static final int BUCKET = 0x0102;
     private static final int PART = StateBucket.PART_ACCOUNTS;

@@ -23,7 +23,7 @@ public final class FaultyStorage implements ChainStorage {
      * Plans a failure.
      *
      * @param commits how many commits succeed before it
-     * @param after whether the failing one is stored all the same
+     * @param after whether the failing one is stored anyway
      */
     public void failAfter(long commits, boolean after) {
         commitsUntilFault = commits;
@@ -46,7 +46,7 @@ public final class FaultyStorage implements ChainStorage {
         return commitsTooMany;
     }
 
-    /** Changes of the largest batch since it was made or told to forget. */
+    /** Changes of the largest batch since it was created or reset. */
     public int largestBatch() {
         return largestBatch;
     }

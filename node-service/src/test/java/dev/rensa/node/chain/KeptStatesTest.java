@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Checkpoint states that can be read: which are kept, and which come back when the store is opened anew. */
+/** Checkpoint states that can be read: which are kept, and which come back when the store is opened again. */
 class KeptStatesTest {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
     private static final int INTERVAL = 3;

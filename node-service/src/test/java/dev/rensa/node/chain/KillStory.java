@@ -7,13 +7,13 @@ import dev.rensa.protocol.block.Block;
 import java.util.function.Supplier;
 
 /**
- * Kills a node at every commit of a life with reorganisations, before and after it: opened again, it stands at a block of
+ * Kills a node at every commit of a life with reorganisations, before and after it: opened again, it is at a block of
  * the tree with exactly that block's accounts, and ends where it would have ended.
  */
 public final class KillStory {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
 
-    /** State roots come after so many blocks, so that some blocks must wait for them, or a kill is faster. */
+    /** State roots come after so many blocks, so that some blocks must wait for them, or a crash is faster. */
     private static final int LATE = 3;
 
     private final RandomTree tree;
@@ -22,7 +22,10 @@ public final class KillStory {
         this.tree = new RandomTree(seed, blocks, 4);
     }
 
-    /** Lives through one kill at every commit; each life starts on a storage of its own. Returns how often it was killed. */
+    /**
+     * Lives through one kill at every commit; each life starts on a storage of its own. Returns how often it was
+     * killed.
+     */
     public int surviveKillsAtEveryCommit(Supplier<ChainStorage> empty) {
         for (int commit = 1; ; commit++) {
             for (boolean stored : new boolean[] {false, true}) {

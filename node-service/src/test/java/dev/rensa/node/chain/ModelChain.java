@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * A naive model of the rules that keeps all accounts behind every block, and a miner for tests: it builds valid blocks on
- * whatever parent, and broken ones on request. Blocks have the network's initial target.
+ * A naive model of the rules that keeps all accounts after every block, and a miner for tests: it builds valid blocks
+ * on any parent, and broken ones on request. Blocks have the network's initial target.
  */
 public final class ModelChain {
     private final Genesis genesis;
@@ -38,7 +38,7 @@ public final class ModelChain {
         nodes.put(block0.hash(), new Node(block0, Work.ofTarget(block0.header().target()), accounts));
     }
 
-    /** A block with the accounts behind it. */
+    /** A block with the accounts after it. */
     public record Node(Block block, Work work, SortedMap<PublicKey, Account> accounts) {}
 
     public Block block0() {

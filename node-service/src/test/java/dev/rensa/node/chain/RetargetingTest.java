@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RetargetingTest {
-    /** Years behind the genesis: a network may start long after it was written. */
+    /** Years after the genesis: a network may start long after it was written. */
     private static final long FIRST_BLOCK = TestNetwork.START_MILLIS + 3L * 365 * 24 * 3_600 * 1_000;
 
     private static final Genesis GENESIS =

@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a storage holds, read past the chain. */
+/** Reads a storage directly, bypassing the chain. */
 public final class StoredState {
     private StoredState() {}
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class UndoRecordsTest {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
 
-    /** A kill may send the head back to the last checkpoint, so these come no further apart than the limits below. */
+    /** A crash may send the head back to the last checkpoint, so these come no further apart than the limits below. */
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(3, 4);
 
     private final ModelChain model = new ModelChain(NETWORK.genesis());

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Questions for accounts take long: those for blocks do not wait behind them. */
+/** Requests for accounts take long: those for blocks do not wait behind them. */
 class DearQuestionsTest {
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(3, 3);
 

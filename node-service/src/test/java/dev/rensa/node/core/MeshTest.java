@@ -120,7 +120,9 @@ class MeshTest {
         assertThat(newcomer.isLinkedTo(behindRouter)).isTrue();
     }
 
-    /** Everybody begins from one node; nobody dials everybody, and the network holds together when that node is gone. */
+    /**
+     * All nodes start from one seed. No node dials all others, and the network stays connected when the seed leaves.
+     */
     @Test
     void shouldMakeAMeshOfFiftyWithoutEverybodyDialingEverybody() throws IOException {
         System.out.println("seed=" + seed);

@@ -72,7 +72,7 @@ class PeerExchangeTest {
         assertThat(timers).hasSize(1);
     }
 
-    /** What means nothing to the one who is told stays here, and what means nothing here is not believed. */
+    /** Addresses that are meaningless to the receiver are neither sent nor accepted. */
     @Test
     void shouldPassOnNothingThatLeadsNowhere() {
         for (String host : List.of("127.0.0.1", "::1", "0.0.0.0", "fe80::1", "224.0.0.1", "localhost")) {
@@ -96,7 +96,7 @@ class PeerExchangeTest {
                 .containsExactly("127.0.0.1", "10.0.0.5", "node.example");
     }
 
-    /** Whoever dials may say that it listens anywhere; what it does prove is where it comes from. */
+    /** An inbound peer can advertise any host. Only its connection's address is certain. */
     @Test
     void shouldNotPassOnAHostThatADialerMerelyClaims() {
         FakeLink first = connect(1, "10.0.0.1");

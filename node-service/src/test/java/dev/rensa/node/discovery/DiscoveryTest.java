@@ -279,7 +279,7 @@ class DiscoveryTest {
         assertThat(discovery.candidates()).hasSize(CandidateTable.MAX_CANDIDATES);
     }
 
-    /** However much is told, what the operator names stays. */
+    /** The operator's addresses stay, however many addresses peers send. */
     @Test
     void shouldForgetHearsayBeforeWhatTheOperatorNames() {
         PeerAddress[] own = IntStream.range(0, 10)
@@ -378,7 +378,7 @@ class DiscoveryTest {
                 .allSatisfy(candidate -> assertThat(candidate.rejection()).contains(full));
     }
 
-    /** What a lying peer tells costs one short connection a run, and does not displace anybody. */
+    /** False addresses from a peer cost one short connection per run and displace no peer. */
     @Test
     void shouldFeelForOneNodeARunWhenItHasEnoughPeers() {
         noPlace = Optional.of(new Rejection(RejectionReason.TOO_MANY_PEERS, "enough"));
@@ -391,7 +391,7 @@ class DiscoveryTest {
         assertThat(felt).hasSize(10).doesNotHaveDuplicates();
     }
 
-    /** Ten thousand told addresses leave half of the places to the operator's own five. */
+    /** Ten thousand addresses from peers leave half of the slots to the operator's own five. */
     @Test
     void shouldDialHearsayInTurnWithWhatTheOperatorNames() {
         PeerAddress[] own = IntStream.range(0, 5)
@@ -424,7 +424,7 @@ class DiscoveryTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** A node that was surrounded while it was down still finds whom it knew. */
+    /** A restarted node finds its former peers despite an eclipse attempt. */
     @Test
     void shouldRememberOverARestartWhoProvedToBeANode() {
         network = _ -> CompletableFuture.completedFuture(new DialOutcome.Connected(KEY));

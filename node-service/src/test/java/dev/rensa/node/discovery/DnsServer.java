@@ -37,7 +37,7 @@ final class DnsServer implements AutoCloseable {
         this.process = start(List.of());
     }
 
-    /** A port that nobody has for datagrams nor for connections: DNS is served on both. */
+    /** A port that is free for both UDP and TCP, because DNS uses both. */
     private static int freePort() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         IOException taken = new IOException("no port was tried");

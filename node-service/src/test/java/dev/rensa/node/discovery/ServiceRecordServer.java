@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A DNS server on loopback with the same records for every name (RFC 1035, RFC 2782). As CoreDNS does for services of a cluster,
- * it has no records of type ANY.
+ * A DNS server on loopback with the same records for every name (RFC 1035, RFC 2782). As CoreDNS does for services of a
+ * cluster, it has no records of type ANY.
  */
 final class ServiceRecordServer implements AutoCloseable {
 

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A name server that takes questions and never answers, as when the machine with the cluster's DNS has lost its power. */
+/**
+ * A name server that takes requests and never answers, as when the machine with the cluster's DNS has lost its power.
+ */
 class SilentDnsTest {
 
     private static final PeerAddress BY_NAME = new PeerAddress("node.rensa.test", 7_400);

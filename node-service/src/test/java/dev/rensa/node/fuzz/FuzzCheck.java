@@ -8,11 +8,11 @@ import java.util.HexFormat;
 import java.util.function.Function;
 
 /**
- * What holds for every decoder and whatever bytes: it answers with a value whose encoding is these bytes again, or with a
- * {@link MalformedException} that has a sentence; and it takes no more memory than a multiple of what it was given.
+ * Checks a decoder with arbitrary bytes. It must return a value that encodes to the same bytes, or throw a
+ * {@link MalformedException} with a message. It may use no more memory than a multiple of what it was given.
  */
 public final class FuzzCheck {
-    /** What the JVM may take by the way: classes that are loaded, counters of the fuzzer. */
+    /** Allowance for incidental allocations, such as loaded classes and the fuzzer's counters. */
     private static final long FREE_BYTES = 4L << 20;
 
     /** The most that a byte of input may cost: a list of the smallest elements, each an object with fields. */
@@ -40,7 +40,10 @@ public final class FuzzCheck {
         });
     }
 
-    /** Runs what takes the input, and looks what memory it took: a second time too, if classes were loaded the first time. */
+    /**
+     * Runs what takes the input, and looks what memory it took: a second time too, if classes were loaded the first
+     * time.
+     */
     public static void bounded(byte[] input, Runnable work) {
         long most = FREE_BYTES + BYTES_A_BYTE * input.length;
         if (taken(work) > most) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What {@code ./rensa fuzz} looks for, in a moment: valid inputs, those that were kept, and mutations of both. Run one seed
+ * A quick version of {@code ./rensa fuzz}: valid inputs, those that were kept, and mutations of both. Run one seed
  * again with {@code -Dseed=…}.
  */
 class FuzzRegressionTest {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs the targets under Jazzer, one after another, each in a process of its own: {@code FuzzRun DIRECTORY [TARGET]
- * [--minutes N]}. Needs Jazzer on the class path (Maven profile {@code fuzz}). Ends with status 1 if there was a finding.
+ * [--minutes N]}. Needs Jazzer on the class path (Maven profile {@code fuzz}). Ends with status 1 if there was a
+ * finding.
  */
 final class FuzzRun {
     private static final int DEFAULT_MINUTES = 10;
@@ -46,7 +47,7 @@ final class FuzzRun {
                 return minutes;
             }
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            // Told below.
+            // Reported below.
         }
         throw misused("--minutes takes a number of minutes, at least 1.");
     }
@@ -68,7 +69,7 @@ final class FuzzRun {
         return new IllegalArgumentException(sentence);
     }
 
-    /** Returns whether nothing was found. The corpus stays, so that the next run goes on from it. */
+    /** Returns whether nothing was found. The corpus stays, so that the next run continues from it. */
     private static boolean run(FuzzTarget target, Path directory, int minutes)
             throws IOException, InterruptedException {
         Path corpus = Files.createDirectories(directory.resolve("corpus"));
@@ -114,7 +115,9 @@ final class FuzzRun {
         return clean;
     }
 
-    /** Ours without JUnit's launcher: where Jazzer finds that, it looks for JUnit's tests first, and Quarkus' with them. */
+    /**
+     * Ours without JUnit's launcher: where Jazzer finds that, it looks for JUnit's tests first, and Quarkus' with them.
+     */
     private static String classPath() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("junit-platform-"))

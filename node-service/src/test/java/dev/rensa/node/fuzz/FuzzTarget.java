@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Everything that takes bytes of strangers, with some valid inputs to begin from. */
+/** All decoders of untrusted bytes, with valid seed inputs. */
 @SuppressWarnings("ImmutableEnumChecker") // Its functions are method references, which keep nothing.
 enum FuzzTarget {
     TRANSACTION(TransactionFuzz.class, TransactionFuzz::fuzzerTestOneInput, PeerSeeds::transactions),
@@ -50,7 +50,9 @@ enum FuzzTarget {
         return type;
     }
 
-    /** How many mutations a moment has time for: joining goes through all accounts, where the others read a few bytes. */
+    /**
+     * How many mutations a moment has time for: joining goes through all accounts, where the others read a few bytes.
+     */
     int mutations() {
         return switch (this) {
             case LARGE_BUCKET -> 5;

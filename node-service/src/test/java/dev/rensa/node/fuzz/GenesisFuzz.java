@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Genesis documents: refused with a sentence, or read so that their own document gives the same network again. */
+/** Genesis documents: refused with a message, or read so that their own document gives the same network again. */
 public final class GenesisFuzz {
     private GenesisFuzz() {}
 

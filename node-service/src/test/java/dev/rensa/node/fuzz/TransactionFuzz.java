@@ -5,7 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.transaction.Transaction;
 
-/** Transactions as clients and peers send them; nobody's signature comes about by chance. */
+/** Transactions as clients and peers send them; random bytes must never have a valid signature. */
 public final class TransactionFuzz {
     private static final BlockHash NETWORK = DevelopmentGenesis.get().networkHash();
 

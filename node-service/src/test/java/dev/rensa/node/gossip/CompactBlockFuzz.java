@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Compact blocks, rebuilt from a mempool and the answer to what is missing. With an even first byte two payloads of strangers
- * follow, the first behind two bytes of length; with an odd one, which transactions an honest block has.
+ * Compact blocks, rebuilt from a mempool and the answer to what is missing. With an even first byte two untrusted
+ * payloads follow, the first after two bytes of length; with an odd one, which transactions an honest block has.
  */
 public final class CompactBlockFuzz {
     /** Transactions that there are, and how many of them wait in the mempool. */
@@ -98,7 +98,7 @@ public final class CompactBlockFuzz {
         }
     }
 
-    /** The block has in each place what the compact form says, and its rules can be judged. */
+    /** The block has in each place what the compact form says, and its rules can be validated. */
     private static void requireNamed(Message.CompactBlock form, Block block) {
         ShortIdKey key = ShortIdKey.of(block.hash(), form.salt());
         List<Message.Prefilled> prefilled = new ArrayList<>(form.prefilled());
@@ -116,7 +116,10 @@ public final class CompactBlockFuzz {
         CHAIN.prepare(block);
     }
 
-    /** Each byte a transaction of the block, its highest bit whether it comes along whole; the rest of the answer is exact. */
+    /**
+     * Each byte a transaction of the block, its highest bit whether it comes along whole; the rest of the answer is
+     * exact.
+     */
     private static void rebuildHonest(ByteBuffer bytes) {
         Set<Integer> chosen = new LinkedHashSet<>();
         Set<Integer> whole = new LinkedHashSet<>();

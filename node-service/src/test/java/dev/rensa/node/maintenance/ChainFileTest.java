@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A chain goes out into a file and comes in again whole, or with a sentence that says why not. */
+/** Exports and imports a chain. The import either succeeds or says why it failed. */
 class ChainFileTest {
     private static final int BLOCKS = 30;
     private static final InstantSource CLOCK =

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A ledger without rules or work: it adds and takes back what it is told to. */
+/** A ledger without rules or work. Tests add and undo blocks directly. */
 final class FakeChain implements ChainView {
 
     private static final CompactTarget EASY = CompactTarget.fromHex("207fffff");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the mempool advises to pay, on a network whose blocks hold ten of the smallest transactions. */
+/** Fee estimates on a network whose blocks hold ten of the smallest transactions. */
 class FeeEstimatesTest {
 
     private static final long NOW = 1_000_000;

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the mempool takes, what it refuses, and what it says to it. */
+/** Which transactions the mempool accepts or rejects, and with which messages. */
 class MempoolAdmissionTest {
 
     private static final long NOW = 1_000_000;

@@ -156,7 +156,7 @@ class MempoolModelTest {
                             .toList());
         }
 
-        /** What is told to come before a transaction is never less than what does. */
+        /** The reported queue before a transaction is never shorter than the real one. */
         private void compareQueue(List<PooledTransaction> all, List<Transaction> selection) {
             for (PooledTransaction entry : all) {
                 int index = selection.indexOf(entry.transaction());

@@ -7,7 +7,7 @@ import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.transaction.Transaction;
 import java.nio.charset.StandardCharsets;
 
-/** Builds transactions for the mempool, which never looks at the signature. */
+/** Builds transactions for the mempool, which never checks the signature. */
 record Offers(int networkId, PublicKey sender, long nonce, long amount, long fee, long validUntil, String memo) {
 
     private static final PublicKey RECIPIENT = key("recipient");

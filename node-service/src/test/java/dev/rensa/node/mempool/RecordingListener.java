@@ -5,7 +5,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what it hears. */
+/** Records mempool events. */
 final class RecordingListener implements MempoolListener {
 
     record Eviction(Transaction transaction, RejectionReason reason) {}

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What answers cost those who make them, whatever peers do with them. */
+/** The cost of serving responses is limited, whatever peers do. */
 class AnswersInOrderTest {
     /** An answer of 16 MiB: two fill the bound of all that is being sent. */
     private static final Message LONG = new Message.Bodies(
@@ -139,7 +139,7 @@ class AnswersInOrderTest {
         }
     }
 
-    /** A peer that takes nothing until it is told to. */
+    /** A peer that reads nothing until it is told to. */
     private static final class Link implements PeerLink {
         private final PeerInfo info;
         private final List<Message> taken = new ArrayList<>();

@@ -7,7 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
-/** Bodies as tests speak of them: by their transactions. */
+/** Converts between encoded bodies and their transactions for tests. */
 public final class EncodedBodies {
 
     private EncodedBodies() {}

@@ -44,7 +44,7 @@ class FrameBufferTest {
             int end = Math.min(bytes.length, at + 1 + random.nextInt(random.nextBoolean() ? 7 : 70_000));
             frames.append(Arrays.copyOfRange(bytes, at, end));
             at = end;
-            // Now and then bytes pile up before anybody takes a frame, as when reading was paused.
+            // Occasionally bytes pile up before a frame is read, as when reading was paused.
             if (random.nextInt(4) > 0 || at == bytes.length) {
                 for (byte[] payload = frames.next(); payload != null; payload = frames.next()) {
                     received.add(MessageCodec.decode(payload));

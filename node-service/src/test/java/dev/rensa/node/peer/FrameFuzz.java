@@ -30,7 +30,7 @@ public final class FrameFuzz {
         });
     }
 
-    /** What comes out: a hash and a length a payload, and how it ends. */
+    /** Returns a hash and a length per payload, and how the stream ended. */
     private static String cut(byte[] stream, int piece, boolean handshake) {
         FrameBuffer frames = new FrameBuffer((_, _) -> true);
         if (!handshake) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * A listener's and a dialer's side of a handshake against a stranger. The first byte chooses the side; then payloads
- * follow, each behind two bytes of length. Nobody proves a key by chance.
+ * follow, each after two bytes of length. Random bytes must never prove a key.
  */
 public final class HandshakeFuzz {
     private static final NodeIdentity IDENTITY = NodeIdentity.of(key());

@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.node.fuzz.FuzzCheck;
 
-/** Greetings of strangers. */
+/** Untrusted hello messages. */
 public final class HelloFuzz {
     private HelloFuzz() {}
 

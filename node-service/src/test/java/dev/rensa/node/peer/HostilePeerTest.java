@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node against sockets that do as they please. */
+/** A node against peers that break the protocol. */
 class HostilePeerTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -236,7 +236,7 @@ class HostilePeerTest {
         assertThat(node.nextDisconnected().reason()).isEqualTo(RejectionReason.UNREACHABLE);
     }
 
-    /** Answers are long: what nobody asked for is refused at its head, before memory is taken for it. */
+    /** Responses are large, so an unsolicited one is rejected after the frame header, before memory is allocated. */
     @ParameterizedTest
     @EnumSource(
             value = FrameType.class,

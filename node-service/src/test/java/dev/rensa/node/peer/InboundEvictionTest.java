@@ -38,7 +38,7 @@ class InboundEvictionTest {
         assertThat(InboundEviction.givesWay(spread, "new")).isEmpty();
     }
 
-    /** However many addresses somebody has, half of those who were there first and answer well stay. */
+    /** However many addresses an attacker has, half of the established, fast peers stay. */
     @Test
     void shouldKeepTheLongestAndTheQuickestAgainstAnyFlood() {
         List<Place<String>> taken = new ArrayList<>();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every message in bytes: forth, back, frozen, and spoilt. */
+/** Every message type: round trips, frozen vectors and corrupted bytes. */
 class MessageCodecTest {
 
     private static final int MUTATIONS = 10_000;

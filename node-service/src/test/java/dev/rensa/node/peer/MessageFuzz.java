@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.node.fuzz.FuzzCheck;
 
-/** Payloads of every type that peers may send behind the handshake. */
+/** Payloads of every type that peers may send after the handshake. */
 public final class MessageFuzz {
     private MessageFuzz() {}
 

@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A peer that takes much or little, looked at once a second, five of which it may take nothing. */
+/** A peer that reads fast or slowly. It is checked once per second, with a grace period of five seconds. */
 class PaceTest {
     private static final long SECOND = 1_000_000_000;
     private static final int GRACE = 5;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What peers may hold of a node's memory and time, and how long. */
+/** Limits on the memory and time that peers can use. */
 class PeerBudgetTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -42,7 +42,9 @@ class PeerBudgetTest {
         VERTX.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    /** Four long frames that never end fill the budget; the fifth waits unread, and is read when one of them is gone. */
+    /**
+     * Four long frames that never end fill the budget; the fifth waits unread, and is read when one of them is gone.
+     */
     @Test
     void shouldHoldAllPeersTogetherToOneBudget() throws Exception {
         PeerLimits patient = PeerNode.LIMITS.withBudgets(16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
@@ -116,7 +118,7 @@ class PeerBudgetTest {
         }
     }
 
-    /** Three messages that were asked for and do not come hold all memory; whoever waits for it does so for seconds. */
+    /** Three stalled responses hold all memory. Other peers wait for it only for seconds. */
     @Test
     void shouldSoonGiveUpWhoKeepsMemoryThatOthersWaitFor() throws Exception {
         restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));

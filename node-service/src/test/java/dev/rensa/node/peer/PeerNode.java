@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** A node that is all transport: it listens on loopback and notes what it is told. */
+/** A node with only a transport. It listens on loopback and records its events. */
 public final class PeerNode implements PeerEvents, AutoCloseable {
 
     public static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));
@@ -32,7 +32,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
 
     private static final long AWAIT_SECONDS = 20;
 
-    /** What {@link PeerEvents} was told. */
+    /** A recorded call of {@link PeerEvents}. */
     public sealed interface Event {
         record Connected(PeerLink link) implements Event {}
 
@@ -109,7 +109,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
         return node;
     }
 
-    /** Where a node listens, and whom it asks for names. */
+    /** A node's listening address and name resolver. */
     private record Place(String host, int port, HostResolver names) {}
 
     static NodeIdentity identity(int key) {
@@ -139,7 +139,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
                 .join();
     }
 
-    /** The next thing told, of whatever kind. */
+    /** The next event of any kind. */
     Event next() throws InterruptedException {
         Event event = events.poll(AWAIT_SECONDS, TimeUnit.SECONDS);
         if (event == null) {

@@ -60,7 +60,7 @@ public final class PeerSeeds {
         return List.of(hello(Optional.empty()), hello(Optional.of("node-0.rensa")), hello(Optional.of("10.1.2.3")));
     }
 
-    /** A side, then payloads behind their lengths less one. */
+    /** A side, then payloads prefixed with their lengths minus one. */
     public static List<byte[]> handshakes() {
         byte[] hello = payload(FrameType.HELLO, hellos().getFirst());
         byte[] proof = payload(FrameType.PROOF, new byte[64]);

@@ -81,7 +81,9 @@ class PeerTlsTest {
         assertThat(b.nextMessage()).isEqualTo(new GetHeaders(List.of()));
     }
 
-    /** A connection's state belongs to one event loop, with TLS too: many long messages make reading pause and go on. */
+    /**
+     * A connection's state belongs to one event loop, with TLS too: many long messages make reading pause and continue.
+     */
     @Test
     void shouldKeepLongMessagesOfManyConnectionsWhole() throws Exception {
         int dialers = 5;
@@ -195,7 +197,7 @@ class PeerTlsTest {
         assertThat(plain.untold() + secure.untold()).isZero();
     }
 
-    /** It holds a certificate that everybody trusts and passes every byte on, but its two sessions are not one. */
+    /** The man in the middle has a trusted certificate and forwards every byte, but uses two different sessions. */
     @Test
     void shouldRefuseProofsThatAMiddlemanPassesOn() throws Exception {
         PeerNode a = node(1, first.trusting(true, first, second, stranger));

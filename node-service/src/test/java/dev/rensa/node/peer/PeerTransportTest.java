@@ -328,7 +328,7 @@ class PeerTransportTest {
         assertThat(reason(a.dial(b))).isEqualTo(RejectionReason.BANNED);
     }
 
-    /** Who only wants to know who listens proves nothing of itself, and nobody hears of it. */
+    /** A probing node does not prove its own key and causes no peer events. */
     @Test
     void shouldFeelForANodeWithoutBecomingItsPeer() {
         PeerNode a = node(1);

@@ -59,7 +59,7 @@ class ReceiveBudgetTest {
         assertThat(granted).containsExactly("second", "crowded");
     }
 
-    /** Messages that nobody asked for wait for one another, although there is room for answers. */
+    /** Unsolicited messages wait for one another, although there is room for answers. */
     @Test
     void shouldHurryThoseWhoHoldWhatAPurseLacks() {
         ReceiveBudget.Purse common = new ReceiveBudget.Purse("common", 40);

@@ -12,9 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What waits for peers that take nothing, on real connections. */
+/** The send queues of peers that do not read, on real connections. */
 class SendBudgetTest {
-    /** Some 40 KB, the longest that peers take unasked. */
+    /** About 40 KB, the longest that peers take unasked. */
     private static final Message LONG = new Message.AnnounceTransactions(ShortIds.of(new long[5_000]));
 
     private static final Message SHORT = new Message.WantRelay(true);
@@ -57,7 +57,7 @@ class SendBudgetTest {
         }
     }
 
-    /** Whoever asks much and takes nothing keeps no news from the others. */
+    /** A peer that requests much and reads nothing does not block announcements to others. */
     @Test
     void shouldKeepRoomForNewsWhereAnswersAreNotTaken() throws InterruptedException {
         PeerLimits limits = PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
@@ -86,7 +86,7 @@ class SendBudgetTest {
         }
     }
 
-    /** They take something all the time, and so little that nobody else would be answered for minutes. */
+    /** These peers keep reading, but so slowly that no other peer would get a response for minutes. */
     @Test
     void shouldSoonLetGoWhoTakesTooLittleOfWhatOthersWaitFor() throws Exception {
         PeerLimits limits =
@@ -111,7 +111,7 @@ class SendBudgetTest {
             boolean asked = false;
             for (int step = 0; step < steps && (!asked || ends.isEmpty()); step++) {
                 trickling.removeIf(wire -> !takes(wire, bytesAStep));
-                // The sockets of a busy machine still take something, and then nobody would wait for memory.
+                // The sockets of a busy machine still take something, and then no peer would wait for memory.
                 sendAllThatFits(sluggish);
                 LockSupport.parkNanos(stepMillis * 1_000_000L);
                 while (sender.untold() > 0) {

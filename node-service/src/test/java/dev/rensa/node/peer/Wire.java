@@ -14,7 +14,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
 
-/** A plain socket that speaks frames when it wants to. */
+/** A plain socket on which a test sends frames or arbitrary bytes. */
 final class Wire implements AutoCloseable {
 
     private static final int READ_MILLIS = 20_000;
@@ -57,7 +57,7 @@ final class Wire implements AutoCloseable {
         return in.readNBytes(in.readInt());
     }
 
-    /** Why the node hangs up; pings before that are passed over. */
+    /** Why the node hangs up; pings before that are skipped. */
     RejectionReason goodbye() throws IOException {
         for (Message message = MessageCodec.decode(payload()); ; message = MessageCodec.decode(payload())) {
             if (message instanceof Message.Goodbye(RejectionReason reason)) {

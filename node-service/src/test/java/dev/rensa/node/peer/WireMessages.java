@@ -2,7 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.codec.MalformedException;
 
-/** Messages as payloads of frames, for tests of what is made of them in other rooms. */
+/** Converts between messages and frame payloads, for tests in other packages. */
 public final class WireMessages {
     private WireMessages() {}
 

@@ -10,7 +10,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a joiner gets while others leave untaken what they asked for. */
+/** The chunks that a joining node gets while other peers leave their responses unread. */
 class BriefChunkTest {
     private static final long NOW = JoinSource.NOW;
 

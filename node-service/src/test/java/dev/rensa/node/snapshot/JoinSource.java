@@ -101,7 +101,9 @@ final class JoinSource {
         return blocks.stream().map(Block::header).toList();
     }
 
-    /** A longer branch that parts below the lowest header which commits to a state that is chosen, and lies about it. */
+    /**
+     * A longer branch that forks below the lowest header which commits to a state that is chosen, and lies about it.
+     */
     List<BlockHeader> branchThatCommitsTo(Hash stateRoot) {
         int committing = COMMITTED - INTERVAL;
         Block tip = model.mineBroken(

@@ -19,13 +19,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One node that joins a short chain from a snapshot, peers that do what they are told, and a clock that stands still
- * until time is to pass. A state is committed at every second block.
+ * One node that joins a short chain from a snapshot, with scripted peers and a manual clock. A state is committed at
+ * every second block.
  */
 final class JoinStory {
     private static final long NOW = JoinSource.NOW;
 
-    /** Enough for all chunks, and for those who come late. */
+    /** Enough for all chunks, and for late peers. */
     private static final int MAX_HONEST_ROUNDS = 500;
 
     private static final int HONEST = 99;
@@ -77,12 +77,12 @@ final class JoinStory {
         join.goOn();
     }
 
-    /** The tip of all who come, unless another is named: that of the best header. */
+    /** The tip of new peers, unless another is named: that of the best header. */
     void follows(int who, BlockHash tip) {
         tips.set(who, tip);
     }
 
-    /** From now on somebody claims better headers, and another one when he is found out. */
+    /** From now on a peer claims better headers. Another replaces it when the claim fails. */
     void claimHeaders() {
         claimed = true;
     }
@@ -102,7 +102,7 @@ final class JoinStory {
         }
     }
 
-    /** The oldest question that a peer owes an answer. */
+    /** The oldest request that a peer owes an answer. */
     Optional<Message> question(int who) {
         return Optional.ofNullable(present.get(who)).flatMap(JoinStranger::question);
     }
@@ -136,7 +136,7 @@ final class JoinStory {
         dropWhoIsGone();
     }
 
-    /** The truth that a peer would tell, untold. */
+    /** The honest response of a peer, without sending it. */
     Message truth(int who) {
         JoinStranger stranger = Objects.requireNonNull(present.get(who));
         truth.asked(stranger, stranger.question().orElseThrow());
@@ -156,7 +156,7 @@ final class JoinStory {
                 .equals(source.accountsBehind(source.genesis().block0().hash()));
     }
 
-    /** Height of the block whose accounts were taken over. */
+    /** Height of the block whose accounts were imported. */
     long baseHeight() {
         return chain.baseHeight();
     }
@@ -191,7 +191,7 @@ final class JoinStory {
         }
     }
 
-    /** Who was let go or banned is disconnected, as a transport does it. */
+    /** Removes disconnected and banned peers, as a transport does. */
     private void dropWhoIsGone() {
         for (int who : List.copyOf(present.keySet())) {
             if (present.get(who).isGone()) {
@@ -241,7 +241,10 @@ final class JoinStory {
         }
     }
 
-    /** What was installed is the truth; whoever is asked is asked for no more than agreed; being over is told once. */
+    /**
+     * Checks that the installed state is correct, that no peer got too many requests, and that the end was reported
+     * once.
+     */
     void requireTruth() {
         present.values().forEach(JoinStranger::requireBounds);
         if (overs != (join.isActive() ? 0 : 1)) {

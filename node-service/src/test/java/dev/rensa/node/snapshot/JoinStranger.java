@@ -46,7 +46,7 @@ final class JoinStranger implements PeerLink {
         return Optional.ofNullable(questions.peek());
     }
 
-    /** It says something that answers its oldest question, or not. */
+    /** It says something that answers its oldest request, or not. */
     void answers(Message message) {
         boolean answer = switch (question().orElse(null)) {
             case Message.GetStateRoots(var block) ->
@@ -62,7 +62,7 @@ final class JoinStranger implements PeerLink {
         }
     }
 
-    /** The answer that somebody honest gave in its name. */
+    /** The honest response that was sent on its behalf. */
     Message takeTruth() {
         Message answer = Objects.requireNonNull(truth, "every question is answered");
         truth = null;

@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever pays to many keys that begin alike makes a bucket that no message holds: it comes in parts. */
+/**
+ * Payments to many keys with the same prefix create a bucket that is too large for one message, so it is sent in parts.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LargeBucketTest {
     private static final int BUCKET = JoinSource.LARGE_BUCKET;

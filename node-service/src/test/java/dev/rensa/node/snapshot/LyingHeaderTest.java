@@ -8,7 +8,9 @@ import dev.rensa.node.snapshot.SnapshotProgress.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The best header commits to a state that its block does not have, as only who has applied the blocks can tell. */
+/**
+ * The best header commits to a state that its block does not have. Only a node that applied the blocks can detect that.
+ */
 class LyingHeaderTest {
     private static final int HONEST = 0;
     private static final int LIAR = 1;

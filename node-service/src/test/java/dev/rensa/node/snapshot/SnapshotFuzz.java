@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A node that joins from a snapshot, and what strangers do to it. The lowest bit of the first byte says whether an honest
- * peer comes in the end, the next whether somebody claims headers that nobody shows; each step is then a byte, the number of
- * a {@link Step} and in its highest bit whose step it is, and behind it what the step takes.
+ * A node that joins from a snapshot, and what untrusted peers do to it. The lowest bit of the first byte says whether
+ * an honest peer comes in the end, the next whether a peer claims headers that it never sends; each step is then a
+ * byte, the number of a {@link Step} and in its highest bit whose step it is, and then the step's arguments.
  */
 public final class SnapshotFuzz {
     private static final int STRANGERS = 2;
@@ -35,9 +35,9 @@ public final class SnapshotFuzz {
     private SnapshotFuzz() {}
 
     private enum Step {
-        /** The oldest question is answered with the truth. */
+        /** The oldest request is answered with the truth. */
         TRUTH,
-        /** It is answered with the two bytes of length and the body that follow, behind what it asked for. */
+        /** It is answered with the two bytes of length and the body that follow, after what it asked for. */
         LIE,
         /** Anything is sent: two bytes of length and a payload. */
         ANYTHING,
@@ -45,13 +45,16 @@ public final class SnapshotFuzz {
         WAIT,
         LEAVE,
         COME,
-        /** What is to be computed is computed. */
+        /** Runs the pending background work. */
         THINK,
         /** The chain grows, so that a newer state is there. */
         GROW,
-        /** The oldest question is answered with the truth but for one byte: four bytes for which, and what it is changed by. */
+        /**
+         * The oldest request is answered with the truth but for one byte: four bytes for which, and what it is changed
+         * by.
+         */
         FORGE,
-        /** The process is killed and begins anew. */
+        /** The process is killed and begins again. */
         KILL
     }
 

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** A clock that moves when it is told to, and what is due by it. */
+/** A manual clock and its timers. */
 final class StoryTimers implements Timers, InstantSource {
     private final PriorityQueue<Due> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Due::atMillis).thenComparingLong(Due::number));

@@ -7,7 +7,7 @@ import dev.rensa.node.snapshot.SnapshotProgress.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An import that has begun when all who kept the state lose it. */
+/** All peers lose the state after an import has begun. */
 class StrandedJoinTest {
     private static final int PEER = 0;
     private static final long STEP_MILLIS = 5_000;

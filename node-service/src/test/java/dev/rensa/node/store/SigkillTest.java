@@ -31,7 +31,10 @@ class SigkillTest {
         }
     }
 
-    /** Lets a process confirm so many blocks, kills it in the midst of the next ones, returns the last height it told. */
+    /**
+     * Lets a process confirm so many blocks, kills it in the midst of the next ones, returns the last height it
+     * reported.
+     */
     private long mineUntilKilled(int blocks) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that fills up, refuses, loses or alters what was written: a sentence that says so, and no confirmed data is lost. */
+/**
+ * A disk that fills up, refuses, loses or alters what was written: a sentence that says so, and no confirmed data is
+ * lost.
+ */
 class StoreFaultTest {
     private static final int VALUE_BYTES = 1_000;
 

@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 final class Bech32m {
 
-    /** Longest text, in characters, for which the checksum keeps its promise. */
+    /** Longest text, in characters, for which the checksum guarantees error detection. */
     static final int MAX_LENGTH = 90;
 
     /** Characters of the checksum. */
@@ -34,7 +34,7 @@ final class Bech32m {
     }
 
     /**
-     * Writes symbols of five bits each behind a prefix.
+     * Writes symbols of five bits each after a prefix.
      *
      * @throws IllegalArgumentException if prefix, symbols or the length of the text break the rules of BIP-173
      */
@@ -92,7 +92,7 @@ final class Bech32m {
         return new Bech32m(lowerCase, lowerCase.substring(0, separator));
     }
 
-    /** What stands before the separator, in lower case. */
+    /** The text before the separator, in lower case. */
     String prefix() {
         return prefix;
     }
@@ -100,7 +100,7 @@ final class Bech32m {
     /**
      * The symbols between separator and checksum, five bits each.
      *
-     * @throws InvalidAddressException if a character is no symbol, or the checksum does not match
+     * @throws InvalidAddressException if a character is not a symbol, or the checksum does not match
      */
     byte[] symbols() {
         int start = prefix.length() + 1;
@@ -124,7 +124,7 @@ final class Bech32m {
         return Arrays.copyOf(symbols, length);
     }
 
-    /** The complaint about a character behind the prefix that stands for nothing; positions are counted from 1. */
+    /** The error for an invalid character after the prefix; positions are counted from 1. */
     static InvalidAddressException notASymbol(String text, int index) {
         return new InvalidAddressException("character " + (index + 1) + " is " + quote(text.charAt(index))
                 + ", which is not allowed after the prefix of an address");
@@ -148,7 +148,9 @@ final class Bech32m {
         }
     }
 
-    /** The thirty bits that follow the given symbols: the remainder of BIP-173's polynomial, with BIP-350's constant. */
+    /**
+     * The thirty bits that follow the given symbols: the remainder of BIP-173's polynomial, with BIP-350's constant.
+     */
     private static int checksum(String prefix, byte[] symbols, int length) {
         int remainder = 1;
         for (int i = 0; i < prefix.length(); i++) {
@@ -186,7 +188,9 @@ final class Bech32m {
         return character >= 'A' && character <= 'Z';
     }
 
-    /** Quotes what can be seen and names the rest, so that a pasted space or control character cannot hide. */
+    /**
+     * Quotes visible characters and gives the code of others, so that a pasted space or control character is noticed.
+     */
     private static String quote(char character) {
         return isPrintable(character) ? "`" + character + "`" : String.format(Locale.ROOT, "U+%04X", (int) character);
     }

@@ -17,8 +17,8 @@ public interface AccountApi {
     AccountView account(@PathParam("address") String address);
 
     /**
-     * State of an account at the latest committed checkpoint, checkable with the header that commits to it alone; also of
-     * one that does not exist.
+     * State of an account at the latest committed checkpoint, checkable with the header that commits to it alone; also
+     * of one that does not exist.
      */
     @GET
     @Path("accounts/{address}/proof")

@@ -83,7 +83,7 @@ public record AccountProofView(
     }
 
     /**
-     * The account, if every field of this answer holds against the header.
+     * The account, if every field of this answer is valid against the header.
      *
      * @param asked whose account was asked for
      * @param trusted a header at a checkpoint height that the caller trusts: its hash is on a chain with enough work
@@ -124,7 +124,7 @@ public record AccountProofView(
         throw new IllegalArgumentException("a proof must contain either the account's Merkle path or its whole bucket");
     }
 
-    /** Whoever answers may leave out what it likes: nothing about an answer is certain before it is verified. */
+    /** An untrusted response may omit any field. */
     private static boolean hasGap(@Nullable List<String> values) {
         return values != null && values.stream().anyMatch(Objects::isNull);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateRoot 64 zeros except at checkpoint heights
  * @param targetBits the compact target, eight hexadecimal digits
  * @param miner address of the account that receives subsidy and fees; of the zero key for block 0
- * @param work cumulative work up to and with this block, a decimal number
+ * @param work cumulative work up to and including this block, a decimal number
  * @param canonical whether it is on the chain with the most work
  * @param confirmations blocks from this one to the tip, itself included; 0 when it is not canonical
  * @param subsidy new coins, in mon

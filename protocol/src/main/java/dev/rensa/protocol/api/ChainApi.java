@@ -25,7 +25,7 @@ public interface ChainApi {
     ChainPage chain(@QueryParam("from") @Nullable Long from, @QueryParam("limit") @DefaultValue("20") int limit);
 
     /**
-     * Blocks of the canonical chain in their canonical bytes, one behind the other in ascending height: how a whole chain
+     * Blocks of the canonical chain in their canonical bytes, one after another in ascending height: how a whole chain
      * is read fast. Each is the parent of the next, also when the chain is reorganised meanwhile.
      *
      * @param from lowest height; above the tip the answer is 404

@@ -38,8 +38,8 @@ public record ExplanationView(
     public record MinedAt(String block, long height, int index, long confirmations) {}
 
     /**
-     * Where it stands in the order of fees. Of those before it 20,000 are looked at; behind as many, each number is the
-     * least it can be.
+     * The position in the fee order. At most 20,000 earlier transactions are counted; beyond that, each number is a
+     * lower bound.
      *
      * @param position from 1
      * @param bytesAhead bytes of those that come before it

@@ -6,7 +6,7 @@ import java.util.List;
  * Fee estimates based on this node's mempool and newest blocks. Future arrivals are not predicted.
  *
  * @param height height of the tip
- * @param minimumFee least fee of any transaction by genesis, in mon
+ * @param minimumFee minimum fee of any transaction by genesis, in mon
  * @param estimates the soonest first
  */
 public record FeesView(long height, long minimumFee, List<FeeEstimateView> estimates) {
@@ -19,8 +19,8 @@ public record FeesView(long height, long minimumFee, List<FeeEstimateView> estim
      * @param feePerKib mon per 1,024 bytes; 0 when the genesis' minimum is enough
      * @param transferFee fee of a transfer without a memo, in mon
      * @param basis {@code minimum} (nothing competes), {@code mempool} (what waits fills these blocks),
-     *     {@code recent-blocks} (as many blocks of late were full) or {@code entry} (the mempool is full and takes nothing
-     *     cheaper)
+     *     {@code recent-blocks} (as many blocks recently were full) or {@code entry} (the mempool is full and takes
+     *     nothing cheaper)
      */
     public record FeeEstimateView(String urgency, int blocks, long feePerKib, long transferFee, String basis) {}
 }

@@ -13,9 +13,10 @@ public record ForksView(List<ForkView> forks) {
      * The tip of a branch.
      *
      * @param work cumulative work, a decimal number
-     * @param state {@code canonical}, {@code valid} (was connected once), {@code headers-only} (bodies not judged yet) or {@code invalid}
+     * @param state {@code canonical}, {@code valid} (was connected once), {@code headers-only} (bodies not validated
+     *     yet) or {@code invalid}
      * @param forkHeight height of the last block it shares with the canonical chain
-     * @param length blocks behind that one
+     * @param length blocks after that one
      */
     public record ForkView(String tip, long height, String work, String state, long forkHeight, long length) {}
 }

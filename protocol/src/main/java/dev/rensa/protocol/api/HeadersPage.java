@@ -17,7 +17,7 @@ public record HeadersPage(long height, String tip, long from, List<HeaderView> h
      *
      * @param targetBits the compact target, eight hexadecimal digits
      * @param miner address of the account that receives subsidy and fees
-     * @param work cumulative work up to and with this block, a decimal number
+     * @param work cumulative work up to and including this block, a decimal number
      */
     public record HeaderView(
             long height,

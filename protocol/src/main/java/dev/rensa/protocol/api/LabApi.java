@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 @Produces(MediaType.APPLICATION_JSON)
 public interface LabApi {
 
-    /** Whether the node has a lab, and which of its links that disturbs. */
+    /** Whether the lab is enabled, and its active faults. */
     @GET
     @Path("lab")
     LabView lab();

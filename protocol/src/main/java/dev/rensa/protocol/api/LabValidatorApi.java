@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 @Produces(MediaType.APPLICATION_JSON)
 public interface LabValidatorApi {
 
-    /** Lets this validator lie, or ends that. An administrative call. */
+    /** Sets this validator's behaviour. An administrative call. */
     @Administrative
     @PUT
     @Path("lab/validator")

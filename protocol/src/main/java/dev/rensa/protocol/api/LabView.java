@@ -18,15 +18,15 @@ public record LabView(
         @Nullable String behaviour) {
 
     /**
-     * One disturbed link. Delay and loss concern what this node sends; the other side's messages are that side's affair.
+     * One disturbed link. Delay and loss apply only to the messages that this node sends.
      *
-     * @param nodeKey whose link
-     * @param cut whether there is none
+     * @param nodeKey the node at the other end
+     * @param cut whether the link is cut
      * @param delayMillis how long each message is held back
-     * @param jitterMillis how much longer at most, drawn for each message
-     * @param lossPercent of how many messages in a hundred are not sent
-     * @param seed of the draws
-     * @param untilMillis when it heals by itself; absent if only an order heals it
+     * @param jitterMillis maximum additional random delay for each message
+     * @param lossPercent percentage of dropped messages
+     * @param seed for the random decisions
+     * @param untilMillis when it heals by itself; absent if only a command heals it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record LinkFaultView(

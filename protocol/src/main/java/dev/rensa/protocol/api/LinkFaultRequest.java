@@ -26,7 +26,7 @@ public record LinkFaultRequest(
         @Nullable Long seed,
         @Nullable Long forSeconds) {
 
-    /** A cut that stands until it is healed. */
+    /** A cut that lasts until it is healed. */
     public static LinkFaultRequest cut(List<String> nodeKeys) {
         return new LinkFaultRequest(nodeKeys, true, null, null, null, null, null);
     }

@@ -16,7 +16,7 @@ public interface MempoolApi {
     /**
      * A page of the mempool.
      *
-     * @param order {@code fee} (highest fee a byte first) or {@code arrival} (oldest first)
+     * @param order {@code fee} (highest fee per byte first) or {@code arrival} (oldest first)
      * @param sender address: its transactions alone, by nonce, whatever the order
      * @param state {@code pending} or {@code queued}; both when left out
      * @param after {@code next} of the page before
@@ -31,7 +31,7 @@ public interface MempoolApi {
             @QueryParam("after") @Nullable String after,
             @QueryParam("limit") @DefaultValue("100") int limit);
 
-    /** The mempool in numbers, with its limits. */
+    /** Statistics of the mempool, with its limits. */
     @GET
     @Path("mempool/info")
     MempoolInfoView mempoolInfo();

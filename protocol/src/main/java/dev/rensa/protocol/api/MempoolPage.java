@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param queued transactions that wait for an earlier nonce
  * @param bytes size of all of them
  * @param maxBytes the limit on that size
- * @param minimumFee least fee, in mon, that is accepted at the moment
+ * @param minimumFee minimum fee, in mon, that is accepted at the moment
  * @param next {@code after} of the next page; absent on the last one
  * @param transactions the page
  */

@@ -30,7 +30,7 @@ public interface MiningApi {
     /**
      * Stops the miner. An administrative call.
      *
-     * @param forSeconds after what time one that runs goes on by itself, 1 to 86,400; never when left out
+     * @param forSeconds time after which a miner that was running resumes, 1 to 86,400; never when left out
      */
     @Administrative
     @POST

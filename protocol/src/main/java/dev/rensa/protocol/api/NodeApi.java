@@ -19,10 +19,10 @@ import jakarta.ws.rs.core.MediaType;
 public interface NodeApi
         extends ChainApi, TransactionApi, AccountApi, SubmissionApi, MempoolApi, StatusApi, MiningApi, LabApi {
 
-    /** Packed transactions: each in its canonical bytes, one behind the other. */
+    /** Packed transactions: each in its canonical bytes, one after another. */
     String PACKED = MediaType.APPLICATION_OCTET_STREAM;
 
-    /** One JSON object a line. */
+    /** One JSON object per line. */
     String JSON_LINES = "application/x-ndjson";
 
     /** Path of the event stream. */

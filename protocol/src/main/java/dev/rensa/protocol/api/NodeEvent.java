@@ -42,11 +42,11 @@ public sealed interface NodeEvent {
     }
 
     /**
-     * The canonical chain changed to another branch. Told before the blocks of the new branch are.
+     * The canonical chain changed to another branch. Sent before the blocks of the new branch.
      *
      * @param forkHeight height of the last common block
-     * @param disconnected hashes that left the canonical chain, from the old tip down
-     * @param connected hashes that joined it, ascending
+     * @param disconnected hashes of the abandoned blocks, from the old tip down
+     * @param connected hashes of the new blocks, ascending
      */
     record Reorganisation(
             long timeMillis,
@@ -65,8 +65,8 @@ public sealed interface NodeEvent {
     /**
      * A transaction changed its state here.
      *
-     * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (of an abandoned block, it waits again),
-     *     {@code replaced}, {@code expired} or {@code evicted}
+     * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (undone because its block was
+     *     abandoned; it waits again), {@code replaced}, {@code expired} or {@code evicted}
      * @param code reason code, when it left without being mined
      * @param successor id of the transaction that took its nonce
      * @param block hash of the block that it is mined in
@@ -88,7 +88,7 @@ public sealed interface NodeEvent {
     }
 
     /**
-     * A peer came or went.
+     * A peer connected or disconnected.
      *
      * @param state {@code connected} or {@code disconnected}
      */
@@ -108,9 +108,9 @@ public sealed interface NodeEvent {
     /**
      * Something happened among the validators of a quorum network.
      *
-     * @param state {@code missed} (a quorum skipped the slot of this validator), {@code contradiction} (it signed two votes that
-     *     exclude each other), {@code key-used-elsewhere} (another process votes with this node's key, which votes no more) or
-     *     {@code waiting} (this node lacks votes that it may have cast, and votes from this slot on)
+     * @param state {@code missed} (a quorum skipped the slot of this validator), {@code contradiction} (it signed two
+     *     votes that exclude each other), {@code key-used-elsewhere} (another process votes with this node's key, which
+     *     votes no more) or {@code waiting} (this node lacks votes that it may have cast, and votes from this slot on)
      */
     record ValidatorChanged(long timeMillis, String nodeKey, long slot, String state) implements NodeEvent {
         @Override
@@ -120,10 +120,11 @@ public sealed interface NodeEvent {
     }
 
     /**
-     * Events are missing before this one: whoever keeps a state by events must ask for it anew.
+     * Events are missing before this one. A client that derives state from events must reload it.
      *
-     * @param reason {@code restarted} (the last event was one of an earlier start), {@code too-old} (it is kept no more),
-     *     {@code unknown-id}, {@code too-slow} (the stream ends here) or {@code overload} (the node could not keep up)
+     * @param reason {@code restarted} (the last event was one of an earlier start), {@code too-old} (it is kept no
+     *     more), {@code unknown-id}, {@code too-slow} (the stream ends here) or {@code overload} (the node could not
+     *     keep up)
      * @param height height of the tip
      * @param tip hash of the tip
      */

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 @Produces(MediaType.APPLICATION_JSON)
 public interface QuorumApi {
 
-    /** Who decides about blocks, and how each takes part. */
+    /** The validators and their participation. */
     @GET
     @Path("validators")
     ValidatorsView validators();
@@ -34,8 +34,8 @@ public interface QuorumApi {
     CompletionStage<ValidatorsView> removeValidator(@PathParam("nodeKey") String nodeKey);
 
     /**
-     * Lets this validator vote although it lacks votes that it may have cast. An administrative call, for a network that has no
-     * quorum without it.
+     * Lets this validator vote although it lacks votes that it may have cast. An administrative call, for a network
+     * that has no quorum without it.
      */
     @Administrative
     @POST

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.MediaType;
 @Produces(MediaType.APPLICATION_JSON)
 public interface StatusApi {
 
-    /** What the node is, where it stands and what it does. */
+    /** The status of the node. */
     @GET
     @Path("status")
     StatusView status();
@@ -21,7 +21,7 @@ public interface StatusApi {
     /**
      * Connected peers, and a page of every address known with the reason why it is or is not a peer.
      *
-     * @param offset how many addresses to pass over, from 0
+     * @param offset how many addresses to skip, from 0
      * @param limit 1 to 1,000
      */
     @GET

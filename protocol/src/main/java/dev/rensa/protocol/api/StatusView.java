@@ -55,13 +55,13 @@ public record StatusView(
     public static final String QUORUM = "quorum";
 
     /**
-     * How far catching up has come.
+     * The progress of synchronisation.
      *
      * @param state {@code synced}, {@code headers} or {@code bodies}
      * @param headerHeight height of the best header known
      * @param targetHeight best height a peer has announced
      * @param transactionsPerSecond of the blocks that joined the chain during the last 20 s
-     * @param remainingMillis time until it is caught up, at the speed of the last 20 s; null where that says nothing
+     * @param remainingMillis time until it is caught up, at the speed of the last 20 s; null if unknown
      */
     public record SyncView(
             String state,
@@ -73,23 +73,25 @@ public record StatusView(
     /**
      * Joining from the accounts at a checkpoint.
      *
-     * @param state {@code none}, {@code choosing}, {@code roots}, {@code chunks}, {@code installing} or {@code returning}
-     * @param baseHeight of the block whose accounts are or were taken over, below which only headers are known; 0 if there
-     *     is none
+     * @param state {@code none}, {@code choosing}, {@code roots}, {@code chunks}, {@code installing} or
+     *     {@code returning}
+     * @param baseHeight of the block whose accounts are or were imported, below which only headers are known; 0 if
+     *     there is none
      * @param chunksDone of {@code chunksTotal}, while accounts are fetched
      */
     public record SnapshotView(String state, long baseHeight, int chunksDone, int chunksTotal) {}
 
     /**
-     * What is known of the node's clock.
+     * The state of the node's clock.
      *
-     * @param state {@code unknown} (no peer has told its time), {@code agrees}, {@code differs} (it differs from its peers'
-     *     clocks, and too few of them tell to say which is wrong), {@code ahead} or {@code behind} (most clocks agree that this
-     *     one is wrong)
+     * @param state {@code unknown} (no peer has reported its time), {@code agrees}, {@code differs} (it differs from
+     *     its peers' clocks, and too few report their time to say which is wrong), {@code ahead} or {@code behind}
+     *     (most clocks agree that this one is wrong)
      * @param offsetMillis this clock minus the median of its peers' clocks; null while that is unknown
      * @param peers how many peers were compared
-     * @param blockedMillis how long no block can follow, since the newest ones are dated ahead of this clock; normally 0
-     * @param problem what is wrong and by how much, in sentences for people; null if nothing is
+     * @param blockedMillis how long no block can follow, since the newest ones are dated ahead of this clock; normally
+     *     0
+     * @param problem what is wrong and by how much, as readable text; null if nothing is
      */
     public record ClockView(
             String state,

@@ -15,9 +15,9 @@ import java.util.concurrent.CompletionStage;
 public interface SubmissionApi {
 
     /**
-     * Submits a signed transaction; answers once this node's mempool has taken or refused it.
+     * Submits a signed transaction; answers once this node's mempool has accepted or refused it.
      *
-     * @param dryRun whether only to tell what would become of it: nothing is taken, nobody is told
+     * @param dryRun whether to only report the result, without adding or relaying the transaction
      */
     @POST
     @Path("transactions")
@@ -32,13 +32,13 @@ public interface SubmissionApi {
     CompletionStage<SubmissionView> submitRaw(
             byte[] transaction, @QueryParam("dryRun") @DefaultValue("false") boolean dryRun);
 
-    /** Submits up to 10,000 transactions, a {@link TransactionRequest} a line; each is answered for itself. */
+    /** Submits up to 10,000 transactions, a {@link TransactionRequest} a line; each is answered individually. */
     @POST
     @Path("transactions/batch")
     @Consumes(NodeApi.JSON_LINES)
     CompletionStage<BatchView> submitLines(byte[] lines);
 
-    /** Submits up to 10,000 transactions in their canonical bytes; each is answered for itself. */
+    /** Submits up to 10,000 transactions in their canonical bytes; each is answered individually. */
     @POST
     @Path("transactions/batch")
     @Consumes(NodeApi.PACKED)

@@ -25,7 +25,8 @@ public record SubmissionView(
      * @param replaces id of the transaction whose nonce it would take
      * @param evicts ids of those that would leave to make room for it
      * @param feePerKib what it pays, in mon per 1,024 bytes
-     * @param enoughForBlocks the soonest of the estimates that its fee meets, in blocks from now; absent if it meets none
+     * @param enoughForBlocks the soonest of the estimates that its fee meets, in blocks from now; absent if it meets
+     *     none
      * @param fees the estimates
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

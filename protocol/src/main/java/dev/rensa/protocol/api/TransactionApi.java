@@ -21,7 +21,9 @@ public interface TransactionApi {
     @Path("transactions/{id}/proof")
     TransactionProofView transactionProof(@PathParam("id") String id);
 
-    /** Why a transaction is not mined yet, or where it is; also of one that left the mempool lately or is not known. */
+    /**
+     * Why a transaction is not mined yet, or where it is; also of one that left the mempool recently or is not known.
+     */
     @GET
     @Path("explain/transactions/{id}")
     ExplanationView explainTransaction(@PathParam("id") String id);

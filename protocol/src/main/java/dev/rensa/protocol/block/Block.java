@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class Block {
 
     /**
-     * Most bytes of transactions that any network may allow in a block (32 MiB). A genesis chooses its own, lower limit;
-     * this one bounds what a decoder accepts before it knows the network.
+     * Maximum number of bytes of transactions that any network may allow in a block (32 MiB). A genesis chooses its
+     * own, lower limit; this one bounds what a decoder accepts before it knows the network.
      */
     public static final int MAX_TRANSACTION_BYTES = 32 * 1024 * 1024;
 
-    /** Most transactions in a block, by the smallest transaction there can be. */
+    /** Maximum number of transactions in a block, by the smallest transaction there can be. */
     public static final int MAX_TRANSACTIONS = MAX_TRANSACTION_BYTES / Transaction.MIN_BYTES;
 
     private final BlockHeader header;
@@ -30,7 +30,7 @@ public final class Block {
     private final List<Transaction> transactions;
     private final int transactionBytes;
 
-    /** Worked out once, by whichever thread asks first; two that ask at once find the same. */
+    /** Computed lazily. Concurrent threads compute the same value. */
     private @Nullable Hash computedRoot;
 
     public Block(BlockHeader header, List<Transaction> transactions) {
@@ -85,12 +85,14 @@ public final class Block {
         writer.writeList(transactions, (w, transaction) -> transaction.write(w));
     }
 
-    /** The root that a header over these transactions must bear. */
+    /** The root that a header over these transactions must carry. */
     public static Hash transactionsRoot(List<Transaction> transactions) {
         return MerkleTree.root(transactions.stream().map(Transaction::id).toList());
     }
 
-    /** {@link #transactionsRoot(List)} of this block's own transactions; a block is right only if its header bears it. */
+    /**
+     * {@link #transactionsRoot(List)} of this block's own transactions; a block is right only if its header carries it.
+     */
     public Hash computedRoot() {
         Hash root = computedRoot;
         if (root == null) {

@@ -44,7 +44,7 @@ public record BlockHeader(
     /** Width in bytes. */
     public static final int BYTES = 160;
 
-    /** Where the nonce lies, for miners who count it up in place. */
+    /** The offset of the nonce, for miners that increment it in place. */
     public static final int NONCE_OFFSET = 152;
 
     /**

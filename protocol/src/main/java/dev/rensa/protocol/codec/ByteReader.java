@@ -65,7 +65,7 @@ public final class ByteReader {
         return ((source[at] & 0xff) << 8) | (source[at + 1] & 0xff);
     }
 
-    /** Thirty-two bits as they stand, for values that are bit patterns. */
+    /** Thirty-two bits unchanged, for values that are bit patterns. */
     public int readInt() {
         return (int) INT.get(source, take(4));
     }
@@ -79,7 +79,7 @@ public final class ByteReader {
         return value;
     }
 
-    /** Sixty-four bits as they stand, for values that are bit patterns. */
+    /** Sixty-four bits unchanged, for values that are bit patterns. */
     public long readLong() {
         return (long) LONG.get(source, take(8));
     }
@@ -101,7 +101,7 @@ public final class ByteReader {
         return bytes;
     }
 
-    /** Passes over {@code length} bytes. */
+    /** Skips {@code length} bytes. */
     public void skip(int length) {
         take(length);
     }
@@ -130,8 +130,8 @@ public final class ByteReader {
      * A 32-bit count, then that many elements.
      *
      * @param maximum the protocol's limit on the count
-     * @param smallestElement the least bytes an element takes; a count that cannot fit into what is left is refused before
-     *     the list is allocated
+     * @param smallestElement the least bytes an element takes; a count that cannot fit into what is left is refused
+     *     before the list is allocated
      */
     public <T> List<T> readList(int maximum, int smallestElement, Function<ByteReader, T> element) {
         int count = readU31();

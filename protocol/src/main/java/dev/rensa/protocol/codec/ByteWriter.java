@@ -52,7 +52,7 @@ public final class ByteWriter {
         return this;
     }
 
-    /** Thirty-two bits as they stand. */
+    /** Thirty-two bits unchanged. */
     public ByteWriter writeInt(int value) {
         int at = reserve(4);
         INT.set(buffer, at, value);
@@ -65,7 +65,7 @@ public final class ByteWriter {
         return writeInt(value);
     }
 
-    /** Sixty-four bits as they stand. */
+    /** Sixty-four bits unchanged. */
     public ByteWriter writeLong(long value) {
         int at = reserve(8);
         LONG.set(buffer, at, value);
@@ -104,7 +104,9 @@ public final class ByteWriter {
         return this;
     }
 
-    /** Makes room and returns where it begins. {@link #buffer} may be another one afterwards: read it after this call. */
+    /**
+     * Makes room and returns where it begins. {@link #buffer} may be another one afterwards: read it after this call.
+     */
     private int reserve(int bytes) {
         int at = length;
         if (bytes > buffer.length - at) {

@@ -28,7 +28,7 @@ public abstract class Bytes32 {
     /**
      * Copies 32 bytes.
      *
-     * @throws IndexOutOfBoundsException if fewer than 32 bytes lie behind {@code offset}
+     * @throws IndexOutOfBoundsException if fewer than 32 bytes lie after {@code offset}
      */
     protected Bytes32(byte[] source, int offset) {
         this.first = (long) LONG.get(source, offset);

@@ -6,8 +6,7 @@ import javax.security.auth.Destroyable;
 
 /**
  * A secret key of secp256k1: a number from 1 to the group order less one. It does not appear in {@link #toString()}, is
- * compared by identity so that no comparison can leak it through timing, and can be wiped. Safe for use by several
- * threads.
+ * compared by identity so that no comparison can leak it through timing, and can be wiped. Thread-safe.
  */
 public final class PrivateKey implements Destroyable, AutoCloseable {
 
@@ -28,8 +27,8 @@ public final class PrivateKey implements Destroyable, AutoCloseable {
     /**
      * Copies a 32-byte big-endian number. The caller still owns, and should wipe, the array handed in.
      *
-     * @throws IllegalArgumentException if there are more or fewer bytes, or the number is zero or not below the order of
-     *     the group; the message never holds the bytes
+     * @throws IllegalArgumentException if there are more or fewer bytes, or the number is zero or not below the order
+     *     of the group; the message never holds the bytes
      */
     public static PrivateKey of(byte[] bytes) {
         if (bytes.length != LENGTH) {

@@ -5,8 +5,8 @@ import fr.acinq.secp256k1.Secp256k1Exception;
 import java.util.Arrays;
 
 /**
- * BIP-340 Schnorr signatures over secp256k1, by libsecp256k1. Messages are 32 bytes: the library's binding takes no other
- * length, and everything that the protocol signs is a hash.
+ * BIP-340 Schnorr signatures over secp256k1, by libsecp256k1. Messages are 32 bytes: the library's binding takes no
+ * other length, and everything that the protocol signs is a hash.
  */
 public final class Schnorr {
 
@@ -18,8 +18,8 @@ public final class Schnorr {
     private Schnorr() {}
 
     /**
-     * Whether the signature is valid. Keys that are not on the curve and numbers that are out of range may come from
-     * anybody and make the signature invalid, nothing more.
+     * Whether the signature is valid. Keys that are not on the curve and numbers that are out of range are untrusted
+     * input and only make the signature invalid.
      *
      * @throws IllegalArgumentException if the message is not 32 bytes long, which is the caller's mistake
      */
@@ -34,7 +34,7 @@ public final class Schnorr {
     }
 
     /**
-     * Signs 32 bytes. The result depends on all three arguments alone; BIP-340 advises fresh randomness for every
+     * Signs 32 bytes. The result depends only on the three arguments; BIP-340 advises fresh randomness for every
      * signature, as a guard against side channels, and stays safe without it.
      *
      * @throws IllegalArgumentException if the message or the randomness is not 32 bytes long

@@ -34,7 +34,7 @@ public final class Signature {
     /**
      * Copies 64 bytes of a larger array.
      *
-     * @throws IndexOutOfBoundsException if fewer than 64 bytes lie behind {@code offset}
+     * @throws IndexOutOfBoundsException if fewer than 64 bytes lie after {@code offset}
      */
     public static Signature of(byte[] source, int offset) {
         byte[] bytes = new byte[LENGTH];

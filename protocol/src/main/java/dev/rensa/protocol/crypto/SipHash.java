@@ -11,7 +11,7 @@ public final class SipHash {
     private static final long C2 = 0x6c7967656e657261L;
     private static final long C3 = 0x7465646279746573L;
 
-    /** The length of the input, which stands in the highest byte of the last word. */
+    /** The length of the input, which is in the highest byte of the last word. */
     private static final long LENGTH_WORD = (long) Bytes32.LENGTH << 56;
 
     private long v0;

@@ -12,8 +12,8 @@ import java.util.Objects;
  * The network of a developer's machine. Its one allocation belongs to a publicly known key, so a node or a wallet that
  * runs in production refuses it.
  *
- * <p>The initial target is what three nodes under the default cap of 20,000 hashes a second meet once in five seconds;
- * the easiest target is what one of them meets alone in that time.
+ * <p>The initial target is what three nodes under the default cap of 20,000 hashes per second meet once in five
+ * seconds; the easiest target is what one of them meets alone in that time.
  */
 public final class DevelopmentGenesis {
 
@@ -39,8 +39,8 @@ public final class DevelopmentGenesis {
     }
 
     /**
-     * Whether a network gives coins to the key that everybody knows: the development network, and quorum networks that were made
-     * for trying things out.
+     * Whether a network gives coins to the public faucet key: the development network, and quorum networks that were
+     * made for trying things out.
      */
     public static boolean isOpenToAll(Genesis genesis) {
         PublicKey faucet = GENESIS.allocations().getFirst().account();

@@ -31,8 +31,8 @@ import java.util.Optional;
  * @param subsidy new coins per block, before the first halving
  * @param halvingInterval blocks after which the subsidy halves, at least 1
  * @param checkpointInterval heights between state roots, at least 1
- * @param maxBlockBytes most bytes of transactions per block, at most {@link Block#MAX_TRANSACTION_BYTES}
- * @param minimumFee least fee of a transaction
+ * @param maxBlockBytes maximum number of bytes of transactions per block, at most {@link Block#MAX_TRANSACTION_BYTES}
+ * @param minimumFee minimum fee of a transaction
  * @param allocations initial balances, one per account, in the order of their keys
  * @param quorum the validators' rules; empty if blocks are mined
  */
@@ -54,7 +54,7 @@ public record Genesis(
         List<Allocation> allocations,
         Optional<QuorumRules> quorum) {
 
-    /** Most allocations a genesis may have. */
+    /** Maximum number of allocations a genesis may have. */
     public static final int MAX_ALLOCATIONS = 1_000_000;
 
     private static final int WORK_VERSION = 1;
@@ -148,7 +148,7 @@ public record Genesis(
         return block0().hash();
     }
 
-    /** The first four bytes of block 0's hash, as transactions bear them. */
+    /** The first four bytes of block 0's hash, as transactions carry them. */
     public static int networkId(BlockHash networkHash) {
         return (int) (networkHash.prefix() >>> 32);
     }
@@ -158,7 +158,7 @@ public record Genesis(
         return subsidyAt(height, subsidy, halvingInterval);
     }
 
-    /** The same for whoever keeps only these two of the rules. */
+    /** The same for callers that have only these two of the rules. */
     public static Amount subsidyAt(long height, Amount subsidy, long halvingInterval) {
         if (height == 0) {
             return Amount.ZERO;
@@ -167,7 +167,7 @@ public record Genesis(
         return halvings >= Long.SIZE - 1 ? Amount.ZERO : Amount.ofMon(subsidy.mon() >> halvings);
     }
 
-    /** Whether the header at a height must bear a state root. Block 0, before which nothing was, bears none. */
+    /** Whether the header at a height must carry a state root. Block 0 has no earlier state and carries none. */
     public boolean isCheckpoint(long height) {
         return height > 0 && height % checkpointInterval == 0;
     }

@@ -50,7 +50,7 @@ public record GenesisDocument(
     public record AddressAllocation(String address, long amount) {}
 
     /**
-     * The rules of validators. Only networks have it whose blocks become final by votes.
+     * The rules of validators. Only quorum networks have them.
      *
      * @param validators keys of their nodes, 64 hexadecimal digits each
      */
@@ -59,7 +59,8 @@ public record GenesisDocument(
     /**
      * Reads a document.
      *
-     * @throws InvalidGenesisException if it is not JSON of this form, or a rule does not hold; its message names the line
+     * @throws InvalidGenesisException if it is not JSON of this form, or a rule does not hold; its message names the
+     *     line
      */
     public static Genesis parse(String json) {
         GenesisDocument document = GenesisJson.read(json);

@@ -24,7 +24,7 @@ final class GenesisFields {
     private GenesisFields() {}
 
     /**
-     * Reads the first value of a parser. The types of the fields are not looked at.
+     * Reads the first value of a parser. The types of the fields are not checked.
      *
      * @throws InvalidGenesisException with the line
      */
@@ -34,7 +34,7 @@ final class GenesisFields {
         }
     }
 
-    /** Stands on the object's opening bracket, and on the closing one afterwards. */
+    /** Expects the parser at the object's opening brace, and leaves it at the closing one. */
     private static void checkObject(JsonParser parser, Set<String> expected) throws IOException {
         Set<String> seen = new HashSet<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GenesisJson {
 
-    /** Numbers in quotes stay readable, since they mean what they say; an empty text is no number. */
+    /** Quoted numbers are accepted, because they are unambiguous. An empty string is not a number. */
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)

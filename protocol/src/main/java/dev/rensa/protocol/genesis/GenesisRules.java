@@ -74,7 +74,7 @@ final class GenesisRules {
         }
     }
 
-    /** What the rules of validators ask of the others. Fields that concern mining have one permitted value. */
+    /** The constraints of a quorum network on the other fields. Fields that concern mining have one permitted value. */
     record OfQuorum(
             CompactTarget easiestTarget,
             CompactTarget initialTarget,

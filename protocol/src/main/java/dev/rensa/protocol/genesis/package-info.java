@@ -2,7 +2,7 @@
 ///
 /// **Why no sum can overflow.** A genesis is rejected unless its allocations plus twice its subsidy times its
 /// halving interval fit into 2^63 − 1 mon. That product is an upper bound for all subsidies that can ever be
-/// paid. Every addition in the ledger is checked all the same.
+/// paid. Every addition in the ledger is checked anyway.
 ///
 /// **The development network.** Its initial target is calibrated for three nodes with the default hash rate
 /// limit and one block in five seconds.

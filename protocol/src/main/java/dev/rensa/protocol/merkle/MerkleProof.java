@@ -19,7 +19,7 @@ import java.util.Optional;
 public record MerkleProof(int index, int treeSize, List<Hash> path) {
 
     /**
-     * Takes the parts as they come from anybody; only {@link #verify} says whether they prove something.
+     * Takes untrusted parts; only {@link #verify} says whether they prove something.
      *
      * @throws IllegalArgumentException if a tree of that size has no such leaf
      */
@@ -30,7 +30,7 @@ public record MerkleProof(int index, int treeSize, List<Hash> path) {
         path = List.copyOf(path);
     }
 
-    /** Whether the leaf stands at {@link #index} of the tree with this root. */
+    /** Whether the leaf is at {@link #index} of the tree with this root. */
     public boolean verify(Bytes32 leaf, Hash root) {
         byte[] leafHash = new byte[Hash.LENGTH];
         TreeHasher hasher = new TreeHasher();
@@ -38,7 +38,7 @@ public record MerkleProof(int index, int treeSize, List<Hash> path) {
         return leadsTo(root, hasher, Hash.of(leafHash));
     }
 
-    /** Whether a leaf of any length stands at {@link #index} of the tree with this root. */
+    /** Whether a leaf of any length is at {@link #index} of the tree with this root. */
     public boolean verify(byte[] leaf, Hash root) {
         byte[] leafHash = new byte[Hash.LENGTH];
         TreeHasher hasher = new TreeHasher();
@@ -46,7 +46,9 @@ public record MerkleProof(int index, int treeSize, List<Hash> path) {
         return leadsTo(root, hasher, Hash.of(leafHash));
     }
 
-    /** The root that the path leads to from a leaf of any length; empty if the path is not as long as the tree is deep. */
+    /**
+     * The root that the path leads to from a leaf of any length; empty if the path is not as long as the tree is deep.
+     */
     public Optional<Hash> root(byte[] leaf) {
         byte[] leafHash = new byte[Hash.LENGTH];
         TreeHasher hasher = new TreeHasher();
@@ -54,7 +56,7 @@ public record MerkleProof(int index, int treeSize, List<Hash> path) {
         return climb(hasher, Hash.of(leafHash));
     }
 
-    /** The same way with the side of each sibling. */
+    /** The same path with the side of each sibling. */
     public MerklePath sides() {
         List<MerklePath.Step> steps = new ArrayList<>(path.size());
         int node = index;

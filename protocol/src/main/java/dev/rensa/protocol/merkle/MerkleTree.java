@@ -39,8 +39,8 @@ public final class MerkleTree {
     }
 
     /**
-     * The root over leaves of which only the roots of equal parts are known: each part but the last has the same number of
-     * leaves, a power of two.
+     * The root over leaves of which only the roots of equal parts are known: each part but the last has the same number
+     * of leaves, a power of two.
      *
      * @param roots of the parts, in order
      */

@@ -7,8 +7,8 @@ import java.security.DigestException;
 import java.security.MessageDigest;
 
 /**
- * RFC 6962's two hash functions on reused buffers, so that a block's tree costs no allocation for a leaf or a node. For
- * one thread.
+ * RFC 6962's two hash functions on reused buffers, so that a block's tree costs no allocation for a leaf or a node. Not
+ * thread-safe.
  */
 final class TreeHasher {
 

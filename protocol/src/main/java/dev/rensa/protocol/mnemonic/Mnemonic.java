@@ -22,7 +22,7 @@ import javax.crypto.spec.PBEKeySpec;
  */
 public final class Mnemonic implements AutoCloseable {
 
-    /** Longest text that is looked at, in characters: 24 words of eight letters need 215. */
+    /** Longest text that is checked, in characters: 24 words of eight letters need 215. */
     public static final int MAX_TEXT_LENGTH = 1024;
 
     private static final int BITS_PER_WORD = 11;
@@ -69,8 +69,9 @@ public final class Mnemonic implements AutoCloseable {
     }
 
     /**
-     * Reads words as people type and copy them: in any case and width, apart by any white space or punctuation, and also
-     * numbered, as in {@code 1. unveil}. Numbers count more than places: a table is often copied row by row.
+     * Reads words as people type and copy them: in any case and width, separated by any white space or punctuation, and
+     * also numbered, as in {@code 1. unveil}. Numbers take precedence over positions, because a table is often copied
+     * row by row.
      *
      * @throws InvalidMnemonicException if their number, a word or the checksum is wrong
      */

@@ -13,7 +13,7 @@ import java.util.Objects;
 /** BIP-39's English list: 2,048 words in alphabetical order, none sharing its first four letters with another. */
 final class WordList {
 
-    /** Words in the list: eleven bits a word. */
+    /** Words in the list: eleven bits per word. */
     static final int SIZE = 2048;
 
     private static final List<String> WORDS = read();

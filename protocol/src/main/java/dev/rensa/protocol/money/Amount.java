@@ -13,7 +13,7 @@ public record Amount(long mon) implements Comparable<Amount> {
     /** Mon in one coin. */
     public static final long MON_PER_COIN = 100_000_000L;
 
-    /** Digits behind the point when an amount is written in coins. */
+    /** Digits after the point when an amount is written in coins. */
     public static final int COIN_DECIMALS = 8;
 
     public static final Amount ZERO = new Amount(0);

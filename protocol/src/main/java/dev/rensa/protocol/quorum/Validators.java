@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Validators(List<PublicKey> keys) {
 
-    /** Most validators: a certificate names its signers by the bits of one number. */
+    /** Maximum number of validators: a certificate names its signers by the bits of one number. */
     public static final int MAX_SIZE = 63;
 
     /**
@@ -54,7 +54,7 @@ public record Validators(List<PublicKey> keys) {
         return keys.get((int) (slot % keys.size()));
     }
 
-    /** The place of a key, −1 for one that is no validator. */
+    /** The place of a key, −1 for one that is not a validator. */
     public int indexOf(PublicKey key) {
         return keys.indexOf(key);
     }
@@ -64,8 +64,8 @@ public record Validators(List<PublicKey> keys) {
     }
 
     /**
-     * What votes of these validators name as their epoch. It commits to the keys, so that nobody can show votes as a quorum of
-     * another set.
+     * What votes of these validators name as their epoch. It commits to the keys, so that votes cannot be presented as
+     * a quorum of another set.
      *
      * @param number of the epoch, from 0
      */

@@ -41,8 +41,8 @@ public record Vote(Statement statement, PublicKey validator, Signature signature
     }
 
     /**
-     * Whether the two prove that their validator is malicious or was copied. An honest validator notarizes one block per
-     * slot, finalizes one, and never both finalizes and skips a slot.
+     * Whether the two prove that their validator is malicious or was copied. An honest validator notarizes one block
+     * per slot, finalizes one, and never both finalizes and skips a slot.
      */
     public boolean contradicts(Vote other) {
         Statement one = statement;

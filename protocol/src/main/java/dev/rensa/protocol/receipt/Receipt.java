@@ -65,7 +65,7 @@ public record Receipt(
     /**
      * Reads a receipt. Only {@link #verify} says whether it proves something.
      *
-     * @throws InvalidReceiptException if a part has not its canonical form
+     * @throws InvalidReceiptException if a part is not in canonical form
      */
     public static Receipt parse(String json) throws InvalidReceiptException {
         ReceiptDocument document = ReceiptDocument.parse(json);

@@ -12,8 +12,8 @@ import java.util.List;
  * @param receipt version of the form, {@value #VERSION}
  * @param networkHash block 0's hash
  * @param transaction its canonical bytes
- * @param path from the transaction to the root in its block's header: {@code <} or {@code >} for a sibling on the left or on the
- *     right, and the sibling
+ * @param path from the transaction to the root in its block's header: {@code <} or {@code >} for a sibling on the left
+ *     or on the right, and the sibling
  * @param headers of the transaction's block and of those after it, up to the one that has the certificate
  * @param certificate that the last of these blocks is final
  * @param changes of the validators before the transaction's block, in their order
@@ -49,7 +49,7 @@ public record ReceiptDocument(
         changes = List.copyOf(changes);
     }
 
-    /** The one form of this receipt. */
+    /** The canonical form of this receipt. */
     public String toJson() {
         try {
             return JSON.writeValueAsString(this);
@@ -61,7 +61,7 @@ public record ReceiptDocument(
     /**
      * Reads a file. A line feed at its end is ignored, since tools add one.
      *
-     * @throws InvalidReceiptException if it is not the one form of a receipt
+     * @throws InvalidReceiptException if it is not the canonical form of a receipt
      */
     public static ReceiptDocument parse(String json) throws InvalidReceiptException {
         String text = json.endsWith("\n") ? json.substring(0, json.length() - 1) : json;

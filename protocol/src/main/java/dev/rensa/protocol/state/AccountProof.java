@@ -21,15 +21,15 @@ public sealed interface AccountProof {
     List<Hash> statePath();
 
     /**
-     * The account as it stood in the state that a root commits to; empty if this proof proves nothing of the kind.
+     * The account in the state that a root commits to; empty if this proof proves nothing of the kind.
      *
      * @param key whose account was asked for
      */
     Optional<AccountState> verify(PublicKey key, Hash stateRoot);
 
     /**
-     * The account as it stood one checkpoint interval below a header that bears a state root; empty if this proof proves
-     * nothing of the kind.
+     * The account one checkpoint interval below a header that carries a state root; empty if this proof proves nothing
+     * of the kind.
      *
      * @param key whose account was asked for
      * @param header one that the caller trusts: its hash is on a chain with enough work
@@ -52,7 +52,7 @@ public sealed interface AccountProof {
     /**
      * The account exists.
      *
-     * @param inBucket the way from its leaf to the bucket's root
+     * @param inBucket the path from its leaf to the bucket's root
      */
     record Present(AccountState account, MerkleProof inBucket, List<Hash> statePath) implements AccountProof {
 

@@ -33,7 +33,7 @@ public record AccountState(PublicKey key, Amount balance, long nextNonce) {
         return account;
     }
 
-    /** What an account is that the state does not hold. */
+    /** The state of an account that does not exist. */
     public static AccountState absent(PublicKey key) {
         return new AccountState(key, Amount.ZERO, 0);
     }

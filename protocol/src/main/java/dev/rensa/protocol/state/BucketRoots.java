@@ -91,7 +91,9 @@ public final class BucketRoots {
         return pages.get(page).root().equals(other.pages.get(page).root());
     }
 
-    /** Canonical bytes of a page, 32 to 8,224: a bit for each bucket, set if it has accounts, then the roots of those. */
+    /**
+     * Canonical bytes of a page, 32 to 8,224: a bit for each bucket, set if it has accounts, then the roots of those.
+     */
     public byte[] page(int page) {
         return pages.get(page).toBytes();
     }

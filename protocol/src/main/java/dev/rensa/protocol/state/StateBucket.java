@@ -18,9 +18,9 @@ import java.util.Optional;
 public record StateBucket(List<AccountState> accounts) {
 
     /**
-     * A bucket with more accounts travels in parts of so many (768 KiB), the last of which may be smaller: keys are whatever
-     * senders choose to pay to, so any bucket can become large. A power of two, so that the roots of the parts lead to the
-     * bucket's.
+     * A bucket with more accounts travels in parts of so many (768 KiB), the last of which may be smaller: keys are
+     * whatever senders choose to pay to, so any bucket can become large. A power of two, so that the roots of the parts
+     * lead to the bucket's.
      */
     public static final int PART_ACCOUNTS = 16_384;
 
@@ -33,8 +33,8 @@ public record StateBucket(List<AccountState> accounts) {
      * Reads a bucket or a part of one: a u31 count and that many accounts; bytes may follow.
      *
      * @param bucket the bucket that they must lie in
-     * @throws MalformedException if there are more than {@link #PART_ACCOUNTS}, an account lies elsewhere, or they do not
-     *     ascend
+     * @throws MalformedException if there are more than {@link #PART_ACCOUNTS}, an account lies elsewhere, or they do
+     *     not ascend
      */
     public static StateBucket read(ByteReader reader, int bucket) {
         StateBucket read = new StateBucket(reader.readList(PART_ACCOUNTS, AccountState.BYTES, AccountState::read));

@@ -39,7 +39,7 @@ public final class Transaction {
     /** Bytes of a transaction with the longest memo. */
     public static final int MAX_BYTES = MIN_BYTES + Memo.MAX_BYTES;
 
-    /** Where the memo's length stands. */
+    /** The offset of the memo's length. */
     private static final int MEMO_LENGTH_OFFSET = 101;
 
     private final byte[] encoded;
@@ -189,7 +189,10 @@ public final class Transaction {
         return Signature.of(encoded, encoded.length - Signature.LENGTH);
     }
 
-    /** Whether the sender signed this for the network whose block 0 has the given hash. The dear part of validation. */
+    /**
+     * Whether the sender signed this for the network whose block 0 has the given hash. The expensive part of
+     * validation.
+     */
     public boolean isSignedFor(BlockHash network) {
         byte[] message = TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
         return Schnorr.verify(body.sender(), message, signature());

@@ -6,6 +6,6 @@ public enum Fault {
     SENDER,
     /** What was sent may become valid once something else is known: keep it, ask for what is missing. */
     TOO_EARLY,
-    /** We could not judge it, or it only meets one of our own limits: never blame the peer. */
+    /** We could not validate it, or it only meets one of our own limits: never blame the peer. */
     OURS
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * its {@link #number()}; numbers are never reused.
  */
 public enum RejectionReason {
-    // Form: what the bytes say before any state is asked.
+    // Form: checks that need no state.
     MALFORMED(1, SENDER),
     TRAILING_BYTES(2, SENDER),
     SIZE_LIMIT(3, SENDER),
@@ -98,7 +98,7 @@ public enum RejectionReason {
     LAB_OFF(177, OURS),
     NOT_A_VALIDATOR(178, OURS),
 
-    // Ourselves.
+    // Local failures.
     NOT_READY(190, OURS),
     STORAGE_FAILURE(191, OURS),
     INTERNAL_ERROR(192, OURS);
@@ -126,7 +126,7 @@ public enum RejectionReason {
         return number;
     }
 
-    /** Whose matter it is. */
+    /** The responsible party. */
     public Fault fault() {
         return fault;
     }

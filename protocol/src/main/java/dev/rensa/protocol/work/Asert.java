@@ -10,7 +10,7 @@ import java.math.BigInteger;
  */
 public final class Asert {
 
-    /** Fixed-point numbers have this many bits behind the point. */
+    /** Fixed-point numbers have this many bits after the point. */
     private static final int RADIX_BITS = 16;
 
     private static final long RADIX = 1L << RADIX_BITS;
@@ -27,8 +27,8 @@ public final class Asert {
      * throughout, and the published test vectors are in seconds. No argument can make the arithmetic overflow.
      *
      * @param anchorTarget the target of the block from which the schedule counts
-     * @param anchorParentTimestampMillis when that block's parent was made; for a genesis block, which has none, the time
-     *     of the genesis less one spacing
+     * @param anchorParentTimestampMillis when that block's parent was made; for a genesis block, which has none, the
+     *     time of the genesis less one spacing
      * @param anchorHeight that block's height
      * @param tipTimestampMillis when the newest block was made; it may be earlier than the anchor
      * @param tipHeight the newest block's height, not below the anchor's
@@ -67,8 +67,8 @@ public final class Asert {
     }
 
     /**
-     * 65536 · 2^(fraction / 65536), by the specification's cubic polynomial, which is right to 0.013 %. The sum needs all 64
-     * bits, so it is shifted without sign.
+     * 65536 · 2^(fraction / 65536), by the specification's cubic polynomial, which is right to 0.013 %. The sum needs
+     * all 64 bits, so it is shifted without sign.
      */
     private static long powerOfTwo(long fraction) {
         long sum = 195_766_423_245_049L * fraction

@@ -37,8 +37,8 @@ public final class CompactTarget {
     /**
      * Reads the compact form.
      *
-     * @throws IllegalArgumentException if it names a negative number, zero, or one of more than 256 bits, or if it is not
-     *     the one encoding of its number
+     * @throws IllegalArgumentException if it names a negative number, zero, or one of more than 256 bits, or if it is
+     *     not the one encoding of its number
      */
     public static CompactTarget of(int bits) {
         BigInteger target = decode(bits);
@@ -103,7 +103,7 @@ public final class CompactTarget {
         return HexFormat.of().toHexDigits(bits);
     }
 
-    /** The compact form itself, as it stands in a header. */
+    /** The compact form itself, in a header. */
     public int bits() {
         return bits;
     }

@@ -83,7 +83,7 @@ class MutatedBytesTest {
     @Test
     void shouldRefuseAHugeCountBeforeItAllocates() {
         byte[] bytes = block().toBytes();
-        // The count of transactions stands right behind the header: claim as many as a list may ever have.
+        // The count of transactions directly follows the header: claim as many as a list may ever have.
         System.arraycopy(new ByteWriter(4).writeU31(Block.MAX_TRANSACTIONS).toBytes(), 0, bytes, BlockHeader.BYTES, 4);
 
         assertThatThrownBy(() -> Block.decode(bytes))

@@ -94,7 +94,7 @@ class GenesisDocumentTest {
             }
             """;
 
-    /** A slip that became a default, or the last of two values, was a network that nobody meant. */
+    /** A missing or repeated field must not silently create a different network. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

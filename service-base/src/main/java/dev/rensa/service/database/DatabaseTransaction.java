@@ -73,8 +73,8 @@ public final class DatabaseTransaction {
     }
 
     /**
-     * Ends a transaction that failed. If that fails too, closes the session, with which the database undoes what is open. The
-     * pool notices a closed connection before it lends it again (validate-on-borrow).
+     * Ends a transaction that failed. If that fails too, closes the session, with which the database undoes what is
+     * open. The pool notices a closed connection before it lends it again (validate-on-borrow).
      *
      * @return whether nothing is open any more
      */

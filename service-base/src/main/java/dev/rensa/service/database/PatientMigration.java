@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.flywaydb.core.Flyway;
 
 /**
- * Migrates a PostgreSQL database without time limits. The connections of a pool end a statement that is silent for too long, but
- * rewriting a large table can take many minutes. Replicas that start meanwhile wait for the migration to end.
+ * Migrates a PostgreSQL database without time limits. The connections of a pool end a statement that is silent for too
+ * long, but rewriting a large table can take many minutes. Replicas that start meanwhile wait for the migration to end.
  */
 public final class PatientMigration {
 

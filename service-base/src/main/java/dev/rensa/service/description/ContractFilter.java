@@ -200,7 +200,9 @@ public final class ContractFilter implements OASFilter {
                                 .content(content));
     }
 
-    /** OpenAPI 3.1 has no word for the parts of a stream, so tools take the schema of the whole for that of one event. */
+    /**
+     * OpenAPI 3.1 has no word for the parts of a stream, so tools take the schema of the whole for that of one event.
+     */
     private static void describeEvents(Operation operation) {
         operation.getResponses().getAPIResponses().values().stream()
                 .map(APIResponse::getContent)

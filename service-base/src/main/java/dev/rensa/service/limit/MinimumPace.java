@@ -1,8 +1,8 @@
 package dev.rensa.service.limit;
 
 /**
- * Decides whether bytes move fast enough while others wait for the memory that they occupy. A peer or client that moves a
- * few bytes now and then is still too slow. Not safe for use by several threads.
+ * Decides whether bytes move fast enough while others wait for the memory that they occupy. A peer or client that moves
+ * a few bytes occasionally is still too slow. Not thread-safe.
  */
 public final class MinimumPace {
 
@@ -26,8 +26,8 @@ public final class MinimumPace {
     }
 
     /**
-     * Counts the time since the last call. What holds now is assumed to have held all that time, so this is called at short
-     * intervals.
+     * Counts the time since the last call. What holds now is assumed to have held all that time, so this is called at
+     * short intervals.
      *
      * @param crowded whether others wait
      * @param movedBytes all that has moved so far

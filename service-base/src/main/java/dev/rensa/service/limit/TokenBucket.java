@@ -1,9 +1,6 @@
 package dev.rensa.service.limit;
 
-/**
- * Allows a number of units per second on average. Unused units are saved up to the capacity. Not safe for use by several
- * threads.
- */
+/** Allows a number of units per second on average. Unused units are saved up to the capacity. Not thread-safe. */
 public final class TokenBucket {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -28,7 +25,7 @@ public final class TokenBucket {
      *
      * @param wanted more than 0
      * @param perSecond what is refilled
-     * @param capacity most that is saved
+     * @param capacity maximum number of saved units
      */
     public boolean take(double wanted, double perSecond, double capacity, long nowNanos) {
         units = Math.min(capacity, units + (nowNanos - filledNanos) * (perSecond / NANOS_PER_SECOND));

@@ -3,8 +3,8 @@ package dev.rensa.service.loop;
 import java.time.Duration;
 
 /**
- * A thread that repeats one step until it is closed. A step that fails is logged, and the next one follows after a pause, so
- * that a lasting failure does not fill the log.
+ * A thread that repeats one step until it is closed. A step that fails is logged, and the next one follows after a
+ * pause, so that a lasting failure does not fill the log.
  */
 public final class WorkLoop implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class WorkLoop implements AutoCloseable {
      *
      * @param name of the thread, which also names the work in the log
      * @param pause after a step that failed
-     * @param patience longest wait for the step under way when the loop is closed
+     * @param patience longest wait for the step in progress when the loop is closed
      */
     public WorkLoop(String name, Duration pause, Duration patience, Step step) {
         this(name, pause, patience, step, () -> {});
@@ -63,7 +63,7 @@ public final class WorkLoop implements AutoCloseable {
         return thread;
     }
 
-    /** Interrupts the step under way and waits for its end. Does nothing to a loop that was never started. */
+    /** Interrupts the step in progress and waits for its end. Does nothing to a loop that was never started. */
     @Override
     public void close() {
         closed = true;

@@ -8,8 +8,8 @@ public final class NameMemory {
     private NameMemory() {}
 
     /**
-     * Limits it, because a pod that restarts gets a new address. Call this first in {@code main}: the JVM reads the limits once,
-     * when it resolves the first name, and remembers names for 30 s by default.
+     * Limits it, because a pod that restarts gets a new address. Call this first in {@code main}: the JVM reads the
+     * limits once, when it resolves the first name, and remembers names for 30 s by default.
      *
      * @param foundSeconds for names that have addresses
      * @param missingSeconds for names that have none

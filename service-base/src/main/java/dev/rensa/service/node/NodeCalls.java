@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to one node, with one meaning for each answer. A node's answer is input from outside: whatever it is, a call ends with
- * a value or with an exception of this package. Safe for use by several threads.
+ * Calls to one node, with one meaning for each answer. A node's answer is input from outside: whatever it is, a call
+ * ends with a value or with an exception of this package. Thread-safe.
  */
 public final class NodeCalls {
 
@@ -121,7 +121,9 @@ public final class NodeCalls {
         return answer;
     }
 
-    /** Another 404 than a node's comes for example from a proxy whose node is away: it says nothing about what was asked for. */
+    /**
+     * A 404 that is not a node's may come from a proxy whose node is down. It says nothing about the requested item.
+     */
     private <T> Optional<T> absent(WebApplicationException answer) throws NodeTroubleException {
         String code = problem(answer).map(Problem::code).orElse("");
         if (code.equals(RejectionReason.NOT_FOUND.code())) {

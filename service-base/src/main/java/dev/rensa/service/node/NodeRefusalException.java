@@ -9,7 +9,7 @@ public final class NodeRefusalException extends Exception {
 
     private final transient Problem problem;
 
-    /** No stack trace: anybody can send what is refused. */
+    /** Has no stack trace, because any client can cause a rejection. */
     public NodeRefusalException(Problem problem) {
         super(problem.detail(), null, false, false);
         this.problem = problem;

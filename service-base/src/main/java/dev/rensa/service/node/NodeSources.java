@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Where a service looks for nodes: a static list, and names of which every A and AAAA record is a node. Names are resolved
- * at each call, because pods change their addresses. Used by one thread at a time.
+ * Where a service looks for nodes: a static list, and names of which every A and AAAA record is a node. Names are
+ * resolved at each call, because pods change their addresses. Used by one thread at a time.
  */
 public final class NodeSources {
 
-    /** Most addresses that are used. */
+    /** Maximum number of addresses that are used. */
     public static final int MAX_ADDRESSES = 128;
 
     /** How a name becomes addresses; {@link InetAddress#getAllByName} outside of tests. */
@@ -67,7 +67,7 @@ public final class NodeSources {
                 : new LinkedHashSet<>(addresses.stream().limit(MAX_ADDRESSES).toList());
     }
 
-    /** The names that did not resolve last time, each with a sentence why. */
+    /** The names that did not resolve last time, each with a message why. */
     public Map<String, String> troubles() {
         return Map.copyOf(troubles);
     }

@@ -30,7 +30,7 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     private static final Pattern LOOPBACK_NAME =
             Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)]");
 
-    /** An origin with a port, in front of which stands its host. */
+    /** Matches an origin with a host and a port. */
     private static final Pattern PAGE_WITH_PORT = Pattern.compile("https?://(.+):[0-9]{1,5}");
 
     public static RequestOrigin of(HttpServerRequest request) {
@@ -57,13 +57,13 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
         return FORWARDING.contains(name) || FORWARDING_PREFIXES.stream().anyMatch(name::startsWith);
     }
 
-    /** Whether the connection comes over this machine's loopback, be it from a program here or from a proxy. */
+    /** Whether the connection comes over this machine's loopback, either from a program here or from a proxy. */
     public boolean isOnLoopback() {
         // The JDK takes the empty text for loopback.
         return !address.isEmpty() && isLoopback(address);
     }
 
-    /** Only a number can be: no name is resolved. */
+    /** Only a numeric address can be loopback. Names are not resolved. */
     private static boolean isLoopback(String address) {
         try {
             return InetAddress.ofLiteral(address).isLoopbackAddress();
@@ -72,12 +72,15 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
         }
     }
 
-    /** Whether somebody on this machine makes it, and not a proxy here for somebody elsewhere. */
+    /** Whether the request comes from a local client, and not from a local proxy for a remote one. */
     public boolean isOfThisMachine() {
         return isOnLoopback() && !forwarded;
     }
 
-    /** Whether a web page of another origin makes it, through the browser of somebody who may (cross-site request forgery). */
+    /**
+     * Whether a web page of another origin makes it, through the browser of an authorised user (cross-site request
+     * forgery).
+     */
     public boolean isOfForeignPage() {
         return page.isPresent()
                 && !page.get().equalsIgnoreCase("http://" + host)
@@ -85,8 +88,8 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     }
 
     /**
-     * Whether the page is foreign only because Host lacks the port that the page was opened with: a proxy passed on the name
-     * alone, as nginx does with {@code $host}.
+     * Whether the page is foreign only because Host lacks the port that the page was opened with: a proxy passed on the
+     * name alone, as nginx does with {@code $host}.
      */
     public boolean lostPortAtProxy() {
         Matcher origin = PAGE_WITH_PORT.matcher(page.orElse(""));
@@ -94,8 +97,8 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     }
 
     /**
-     * Whether it comes over loopback under a name that is none of this machine's, as a page has it that made its own name
-     * point here (DNS rebinding). Names are never resolved, for a page may own them.
+     * Whether the request comes over loopback with a host name that is not this machine's, as in DNS rebinding. Names
+     * are never resolved, because an attacker's page may control them.
      *
      * @param allowedHosts further names under which clients of this machine may call, in lower case
      */
