@@ -33,32 +33,33 @@ class AnswerBudget {
     private static final long WAIT_MILLIS = 5_000;
 
     /** How often a client's reading progress is checked. */
-    private static final long LOOK_MILLIS = 100;
+    private static final long CHECK_MILLIS = 100;
 
     /** A response no longer counts once this many bytes or fewer are unread. */
     private static final long LOW_BYTES = 64 << 10;
 
     private static final String RETRY_SECONDS = "1";
 
-    private static final Pattern DEAR = Pattern.compile("/chain(/raw)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
+    private static final Pattern LARGE_RESPONSES =
+            Pattern.compile("/chain(/raw)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
 
     /** Runs before any work on the response. */
     private static final int BEFORE_ALL_OTHERS = -9_998;
 
-    private final LargeResponseLimit answers = new LargeResponseLimit(AT_ONCE, WAITING);
+    private final LargeResponseLimit responses = new LargeResponseLimit(AT_ONCE, WAITING);
 
     void register(@Observes Router router) {
         router.route().order(BEFORE_ALL_OTHERS).handler(this::admit);
     }
 
     private void admit(RoutingContext routing) {
-        if (!DEAR.matcher(routing.normalizedPath()).matches()) {
+        if (!LARGE_RESPONSES.matcher(routing.normalizedPath()).matches()) {
             routing.next();
             return;
         }
         Context loop = routing.vertx().getOrCreateContext();
         Turn turn = new Turn(routing, loop);
-        answers.ask(() -> loop.runOnContext(_ -> turn.begin())).ifPresentOrElse(turn::takes, () -> refuse(routing));
+        responses.ask(() -> loop.runOnContext(_ -> turn.begin())).ifPresentOrElse(turn::takes, () -> refuse(routing));
     }
 
     private static void refuse(RoutingContext routing) {
@@ -155,10 +156,10 @@ class AnswerBudget {
                 ticket.release();
                 return;
             }
-            if (pace.isTooSlow(millis(), answers.isWaitedFor(), takenBytes)) {
+            if (pace.isTooSlow(millis(), responses.isWaitedFor(), takenBytes)) {
                 abandon();
             }
-            vertx.setTimer(LOOK_MILLIS, _ -> look());
+            vertx.setTimer(CHECK_MILLIS, _ -> look());
         }
 
         /** Nothing is left once the connection is closed. */

@@ -27,7 +27,7 @@ class BodyBudget {
     private static final int LARGEST_BODIES = 2;
 
     /** How often arriving bodies are checked. */
-    private static final long LOOK_MILLIS = 500;
+    private static final long CHECK_MILLIS = 500;
 
     /** How long a body still counts after its client disconnected early. The batch may still be in progress. */
     private static final long LEFT_MILLIS = 5_000;
@@ -106,7 +106,7 @@ class BodyBudget {
     }
 
     private static void demandPace(RoutingContext context, ArrivingBody body) {
-        long timer = context.vertx().setPeriodic(LOOK_MILLIS, look -> {
+        long timer = context.vertx().setPeriodic(CHECK_MILLIS, look -> {
             if (!context.request().isEnded() && body.isTooSlow()) {
                 context.request().connection().close();
             }

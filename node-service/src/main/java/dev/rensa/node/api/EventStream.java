@@ -60,7 +60,7 @@ public class EventStream {
     private final List<EventFeed> feeds = new CopyOnWriteArrayList<>();
     private final Thread writer;
 
-    /** Touched by {@link #writer} alone. */
+    /** Accessed only by {@link #writer}. */
     private long tickedMillis;
 
     /** Guards the following fields. */

@@ -74,7 +74,7 @@ class RouteProblems {
         }
     }
 
-    /** What the request says of its body's length; 0 where it says nothing. */
+    /** The declared length of the body; 0 if there is none. */
     static long declaredBytes(RoutingContext context) {
         String length = context.request().getHeader(HttpHeaders.CONTENT_LENGTH);
         try {

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 final class ConditionLog {
 
     /** The number of checks after which a lasting problem is logged again. */
-    static final int REPEAT_LOOKS = 60;
+    static final int REPEAT_CHECKS = 60;
 
-    private final Supplier<Optional<Trouble>> source;
+    private final Supplier<Optional<Condition>> source;
     private final String over;
-    private final int patienceLooks;
+    private final int graceChecks;
     private final Consumer<String> warnings;
     private final Consumer<String> news;
     private @Nullable Object told;
-    private int looksSinceTold;
-    private int looksInTrouble;
+    private int checksSinceLogged;
+    private int failedChecks;
 
     /**
      * A problem.
@@ -29,22 +29,22 @@ final class ConditionLog {
      * @param kind a different kind is logged immediately, so it must not contain changing figures
      * @param sentence what is wrong, and what to do
      */
-    record Trouble(Object kind, String sentence) {}
+    record Condition(Object kind, String sentence) {}
 
     /**
      * Creates the log.
      *
-     * @param patienceLooks how many consecutive checks must find a problem before it is logged
+     * @param graceChecks how many consecutive checks must find a problem before it is logged
      * @param over called when the problem has ended
      */
     ConditionLog(
-            Supplier<Optional<Trouble>> source,
-            int patienceLooks,
+            Supplier<Optional<Condition>> source,
+            int graceChecks,
             String over,
             Consumer<String> warnings,
             Consumer<String> news) {
         this.source = source;
-        this.patienceLooks = patienceLooks;
+        this.graceChecks = graceChecks;
         this.over = over;
         this.warnings = warnings;
         this.news = news;
@@ -52,19 +52,19 @@ final class ConditionLog {
 
     /** To be called every few seconds. */
     void look() {
-        Optional<Trouble> now = source.get();
-        looksSinceTold++;
-        looksInTrouble = now.isPresent() ? looksInTrouble + 1 : 0;
+        Optional<Condition> now = source.get();
+        checksSinceLogged++;
+        failedChecks = now.isPresent() ? failedChecks + 1 : 0;
         if (now.isEmpty()) {
             if (told != null) {
                 news.accept(over);
             }
             told = null;
-        } else if (looksInTrouble >= patienceLooks
-                && (!now.get().kind().equals(told) || looksSinceTold >= REPEAT_LOOKS)) {
+        } else if (failedChecks >= graceChecks
+                && (!now.get().kind().equals(told) || checksSinceLogged >= REPEAT_CHECKS)) {
             warnings.accept(now.get().sentence());
             told = now.get().kind();
-            looksSinceTold = 0;
+            checksSinceLogged = 0;
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.app.ConditionLog.Trouble;
+import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.protocol.verdict.Rejection;
@@ -28,7 +28,7 @@ final class EnvironmentCheck implements AutoCloseable {
     static final long SLOW_MILLIS = 5_000;
 
     /** The number of checks before missing peers are logged. Other nodes may still be starting. */
-    static final int LONELY_LOOKS = 12;
+    static final int NO_PEERS_CHECKS = 12;
 
     /** Room for a few hours of full blocks on most networks. */
     static final long LITTLE_ROOM_BYTES = 512L << 20;
@@ -46,12 +46,12 @@ final class EnvironmentCheck implements AutoCloseable {
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
                 log(
                         () -> peers(node.transport.links().size(), node.search.candidates()),
-                        LONELY_LOOKS,
+                        NO_PEERS_CHECKS,
                         "This node has peers again"));
     }
 
-    private static ConditionLog log(Supplier<Optional<Trouble>> source, int patienceLooks, String over) {
-        return new ConditionLog(source, patienceLooks, over, LOG::warn, LOG::info);
+    private static ConditionLog log(Supplier<Optional<Condition>> source, int graceChecks, String over) {
+        return new ConditionLog(source, graceChecks, over, LOG::warn, LOG::info);
     }
 
     void begin() {
@@ -72,46 +72,46 @@ final class EnvironmentCheck implements AutoCloseable {
         }
     }
 
-    static Optional<Trouble> clock(ClockReport clock) {
-        return clock.problem().map(what -> new Trouble(List.of(clock.state(), clock.blockedMillis() > 0), what));
+    static Optional<Condition> clock(ClockReport clock) {
+        return clock.problem().map(what -> new Condition(List.of(clock.state(), clock.blockedMillis() > 0), what));
     }
 
-    static Optional<Trouble> writer(long busyMillis) {
+    static Optional<Condition> writer(long busyMillis) {
         return busyMillis < SLOW_MILLIS
                 ? Optional.empty()
                 : Optional.of(
-                        new Trouble(
+                        new Condition(
                                 "slow",
                                 "The node has been busy with one write for " + busyMillis / 1_000
                                         + " s. The usual cause is a disk that does not respond. The liveness check fails after 10 s."));
     }
 
-    private static Optional<Trouble> room(Path directory) {
+    private static Optional<Condition> room(Path directory) {
         try {
             return room(directory, Files.getFileStore(directory).getUsableSpace());
         } catch (IOException e) {
-            return Optional.of(new Trouble("unknown", "Could not read the free space of " + directory + ": " + e));
+            return Optional.of(new Condition("unknown", "Could not read the free space of " + directory + ": " + e));
         }
     }
 
-    static Optional<Trouble> room(Path directory, long freeBytes) {
+    static Optional<Condition> room(Path directory, long freeBytes) {
         return freeBytes >= LITTLE_ROOM_BYTES
                 ? Optional.empty()
-                : Optional.of(new Trouble(
+                : Optional.of(new Condition(
                         "full",
                         "The disk of " + directory + " (rensa.data-dir) has " + (freeBytes >> 20)
                                 + " MiB left. The node stops when the disk is full."));
     }
 
     /** Reports missing peers only if other nodes are known. A single node is a valid network. */
-    static Optional<Trouble> peers(int connected, List<Candidate> candidates) {
+    static Optional<Condition> peers(int connected, List<Candidate> candidates) {
         List<Rejection> refusals = candidates.stream()
                 .flatMap(candidate -> candidate.rejection().stream())
                 .filter(why -> why.reason() != RejectionReason.SELF_CONNECTION)
                 .toList();
         return connected > 0 || refusals.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Trouble(
+                : Optional.of(new Condition(
                         "lonely",
                         "This node has no peers. It knows " + refusals.size()
                                 + " addresses; GET /peers says why each is not connected, for example: "

@@ -97,7 +97,7 @@ final class MempoolFile {
                 .toBytes();
     }
 
-    /** What was saved, as far as it can be read; nothing if it is of another network or version. */
+    /** The saved transactions, as far as they can be read. Empty for a file of another network or version. */
     List<Transaction> load() {
         List<Transaction> transactions = new ArrayList<>();
         if (!Files.exists(file)) {

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 /** Counters for quorum consensus. They stay 0 on proof-of-work networks. */
 final class QuorumCounters {
 
-    private static final double MILLIS_A_SECOND = 1_000;
+    private static final double MILLIS_PER_SECOND = 1_000;
 
     private final Counter missed;
     private final DistributionSummary finality;
@@ -27,6 +27,6 @@ final class QuorumCounters {
     }
 
     void blockFinal(long millis) {
-        finality.record(millis / MILLIS_A_SECOND);
+        finality.record(millis / MILLIS_PER_SECOND);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 /** Counters for relaying. The labels are enums, which limits the number of series. */
 final class RelayCounters implements RelayListener {
 
-    private static final double MILLIS_A_SECOND = 1_000;
+    private static final double MILLIS_PER_SECOND = 1_000;
 
     private final Map<TransactionEvent, Counter> transactions = new EnumMap<>(TransactionEvent.class);
     private final Map<CompactOutcome, Counter> compactBlocks = new EnumMap<>(CompactOutcome.class);
@@ -54,7 +54,7 @@ final class RelayCounters implements RelayListener {
 
     @Override
     public void blockPropagated(long millis) {
-        propagation.record(millis / MILLIS_A_SECOND);
+        propagation.record(millis / MILLIS_PER_SECOND);
     }
 
     private static <E extends Enum<E>> Counter counterOf(Map<E, Counter> counters, E key) {

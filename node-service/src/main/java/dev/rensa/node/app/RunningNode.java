@@ -78,7 +78,7 @@ final class RunningNode {
     private final BackgroundThread servingStates;
     private final BackgroundThread mempoolDisk;
     private final MempoolFile mempoolFile;
-    private final EnvironmentCheck surroundings;
+    private final EnvironmentCheck environmentCheck;
     private final MempoolRestore restore = new MempoolRestore();
 
     /** Completes when all parts are wired. */
@@ -152,7 +152,7 @@ final class RunningNode {
                 () -> localTip(chain.head()),
                 clock,
                 names,
-                lab.<LinkRule>map(it -> it::judge).orElse(LinkRule.ANYBODY),
+                lab.<LinkRule>map(it -> it::judge).orElse(LinkRule.ALLOW_ALL),
                 lab.<PeerEvents>map(it -> it).orElse(logic),
                 writer);
         this.search = new PeerSearch(config, transport, book, peers.network(), clock, new SecureRandom(), vertx, names);
@@ -162,7 +162,7 @@ final class RunningNode {
         this.submissions = new SubmissionQueue(writer, core::submit, core::tryOut);
         this.mempoolDisk = new BackgroundThread("rensa-mempool-file", writer);
         this.mempoolFile = new MempoolFile(config.dataDir(), Genesis.networkId(chain.networkHash()));
-        this.surroundings = new EnvironmentCheck(this, config.dataDir());
+        this.environmentCheck = new EnvironmentCheck(this, config.dataDir());
         wired.complete(true);
     }
 
@@ -235,13 +235,13 @@ final class RunningNode {
         if (quorum.isEmpty()) {
             miner.begin();
         }
-        surroundings.begin();
+        environmentCheck.begin();
     }
 
     /** Ends within a few seconds: the miner stops, peers are told, the mempool is saved, the store is closed. */
     void stop() {
         long beganNanos = System.nanoTime();
-        surroundings.close();
+        environmentCheck.close();
         miner.close();
         search.close();
         transport.close();

@@ -27,7 +27,7 @@ final class SettingNames {
     /**
      * A variable counts as mistyped if at most one in this many letters is wrong. Other programs use the prefix too.
      */
-    private static final int LETTERS_A_TYPO = 4;
+    private static final int LETTERS_PER_TYPO = 4;
 
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
 
@@ -64,7 +64,7 @@ final class SettingNames {
             }
             String nearest = nearest(name, variables);
             int letters = name.length() - VARIABLE_PREFIX.length();
-            if (distance(name, nearest) <= letters / LETTERS_A_TYPO) {
+            if (distance(name, nearest) <= letters / LETTERS_PER_TYPO) {
                 return Optional.of(
                         "The environment variable " + name + " matches no setting. Did you mean " + nearest + "?");
             }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuditBase {
     /** Headers per step. */
-    private static final int HEADERS_A_STEP = 2_000;
+    private static final int HEADERS_PER_STEP = 2_000;
 
     /** Accounts that are copied with one batch. */
-    private static final int ACCOUNTS_A_BATCH = 10_000;
+    private static final int ACCOUNTS_PER_BATCH = 10_000;
 
     /** Buckets that are imported with one batch. */
-    private static final int BUCKETS_A_BATCH = 256;
+    private static final int BUCKETS_PER_BATCH = 256;
 
     private final Genesis genesis;
     private final StorageReader audited;
@@ -81,9 +81,9 @@ final class AuditBase {
         }
         StateImport imports = replayed.stateImport();
         imports.begin(canonical(checkpoint).hash(), roots);
-        for (int first = 0; first < BucketRoots.BUCKETS; first += BUCKETS_A_BATCH) {
+        for (int first = 0; first < BucketRoots.BUCKETS; first += BUCKETS_PER_BATCH) {
             List<StateBucket> buckets = new ArrayList<>();
-            for (int bucket = first; bucket < first + BUCKETS_A_BATCH; bucket++) {
+            for (int bucket = first; bucket < first + BUCKETS_PER_BATCH; bucket++) {
                 buckets.add(StoredAccounts.bucket(scratch, bucket));
             }
             imports.store(first, buckets);
@@ -123,9 +123,9 @@ final class AuditBase {
     }
 
     private void takeHeaders(Chain replayed) {
-        for (long first = 1; first <= head.height(); first += HEADERS_A_STEP) {
+        for (long first = 1; first <= head.height(); first += HEADERS_PER_STEP) {
             List<BlockHeader> headers = new ArrayList<>();
-            for (long height = first; height < first + HEADERS_A_STEP && height <= head.height(); height++) {
+            for (long height = first; height < first + HEADERS_PER_STEP && height <= head.height(); height++) {
                 headers.add(canonical(height).header());
             }
             if (!(replayed.acceptHeaders(headers, HeaderAudit.END_OF_TIME_MILLIS) instanceof HeaderOutcome.Accepted)) {
@@ -143,7 +143,7 @@ final class AuditBase {
         batch[0] = new StorageBatch();
         audited.scan(Column.ACCOUNTS, new byte[0], null, (key, value) -> {
             batch[0].put(Column.ACCOUNTS, key, value);
-            if (batch[0].changes().size() == ACCOUNTS_A_BATCH) {
+            if (batch[0].changes().size() == ACCOUNTS_PER_BATCH) {
                 scratch.commit(batch[0]);
                 batch[0] = new StorageBatch();
             }

@@ -49,7 +49,7 @@ final class BlockBodies {
         return block;
     }
 
-    /** The body as it is stored; null if it is not here. */
+    /** The body as it is stored; null if it is missing. */
     byte @Nullable [] stored(BlockHash hash) {
         return storage.get(Column.BODIES, hash.toBytes());
     }

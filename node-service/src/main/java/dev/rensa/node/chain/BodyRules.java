@@ -49,7 +49,7 @@ final class BodyRules {
         return prepare(new Block(unchecked.header(), transactions), unchecked::body);
     }
 
-    /** Validates a block that was put together here. From any thread. */
+    /** Validates a block that this node rebuilt. From any thread. */
     PreparedBlock prepare(Block block) {
         return prepare(block, () -> Records.encodeBody(block));
     }

@@ -17,7 +17,7 @@ final class BucketTable {
 
     private BucketTable() {}
 
-    /** What a storage holds. */
+    /** The stored content of the table. */
     record Stored(BucketRoots roots, BitSet touched, long firstRow, long nextRow) {}
 
     static Stored load(StorageReader storage) {

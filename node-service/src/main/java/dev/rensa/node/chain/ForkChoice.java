@@ -30,7 +30,7 @@ final class ForkChoice {
     /** Further than this behind the best header, not every move of the head waits for the disk. */
     private static final int FAR_BLOCKS = 64;
 
-    /** What a power loss may take while catching up: a second or two of work. */
+    /** The most that a power loss can cost while catching up: a second or two of work. */
     private static final int MAX_UNSYNCED_BLOCKS = 1_024;
 
     private static final long MAX_UNSYNCED_BYTES = 16L << 20;

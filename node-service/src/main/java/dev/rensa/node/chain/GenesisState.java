@@ -16,7 +16,7 @@ final class GenesisState {
     private static final byte[] BEGUN_KEY = {'b', 'e', 'g', 'u', 'n'};
 
     /** Allocations of one batch: there may be a million. */
-    static final int ALLOCATIONS_A_BATCH = 10_000;
+    static final int ALLOCATIONS_PER_BATCH = 10_000;
 
     private GenesisState() {}
 
@@ -69,10 +69,10 @@ final class GenesisState {
     }
 
     private static void writeAllocations(List<Allocation> allocations, ChainStorage storage) {
-        for (int first = 0, row = 0; first < allocations.size(); first += ALLOCATIONS_A_BATCH, row++) {
+        for (int first = 0, row = 0; first < allocations.size(); first += ALLOCATIONS_PER_BATCH, row++) {
             StorageBatch batch = new StorageBatch();
             BitSet buckets = new BitSet(BucketRoots.BUCKETS);
-            int end = Math.min(first + ALLOCATIONS_A_BATCH, allocations.size());
+            int end = Math.min(first + ALLOCATIONS_PER_BATCH, allocations.size());
             for (Allocation allocation : allocations.subList(first, end)) {
                 batch.put(
                         Column.ACCOUNTS,

@@ -34,7 +34,7 @@ final class Ledger {
     static final byte[] UNDO_KEY = {'u', 'n', 'd', 'o'};
 
     /** Undo records deleted per block. It is more than one, so that a lowered limit takes effect over time. */
-    private static final int DROPPED_A_BLOCK = 4;
+    private static final int DROPPED_PER_BLOCK = 4;
 
     private final Genesis genesis;
     private final ChainStorage storage;
@@ -267,7 +267,7 @@ final class Ledger {
         long needed = Math.max(maxReorganisationDepth, genesis.checkpointInterval());
         long wanted = Math.max(1, newHeight - needed + 1);
         long kept = undoFrom;
-        for (int dropped = 0; kept < wanted && dropped < DROPPED_A_BLOCK; dropped++, kept++) {
+        for (int dropped = 0; kept < wanted && dropped < DROPPED_PER_BLOCK; dropped++, kept++) {
             BlockHash old = canonicalHash(kept);
             if (old != null) {
                 batch.delete(Column.UNDO, old.toBytes());

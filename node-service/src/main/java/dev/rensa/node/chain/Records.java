@@ -37,7 +37,7 @@ final class Records {
     /** An account before a block. */
     record Prior(PublicKey key, Account account) {}
 
-    /** A place on the canonical chain; the block is the canonical one at that height. */
+    /** A position on the canonical chain; the block is the canonical one at that height. */
     record Place(long height, int index) {}
 
     static byte[] height(long height) {
@@ -53,7 +53,7 @@ final class Records {
     }
 
     /** The first key after an account's. */
-    static byte[] behind(PublicKey account) {
+    static byte[] keyAfter(PublicKey account) {
         return Arrays.copyOf(account.toBytes(), PublicKey.LENGTH + 1);
     }
 
@@ -164,7 +164,7 @@ final class Records {
     }
 
     /**
-     * The same of a value that lies in several places.
+     * Decodes a value that is stored under several keys.
      *
      * @throws StorageException if it does not have its form
      */

@@ -86,7 +86,7 @@ final class RewoundAccounts implements StorageSnapshot {
             return goesOn;
         }
 
-        /** Those below a key, all if there is none. */
+        /** Visits the rows below a key, or all rows without a key. */
         void showRows(byte @Nullable [] below) {
             while (goesOn && next < end && (below == null || compare(next, below) < 0)) {
                 showNext();

@@ -30,13 +30,13 @@ public final class StateImport {
     private static final byte[] ROOTS_KEY = "import-roots".getBytes(StandardCharsets.US_ASCII);
 
     /** Rows of the canonical chain that one step of {@link #prepare} writes. */
-    private static final int HEIGHTS_A_STEP = 5_000;
+    private static final int HEIGHTS_PER_STEP = 5_000;
 
     /** Greater than the key of any account. */
-    private static final byte[] BEHIND_ALL = new byte[PublicKey.LENGTH + 1];
+    private static final byte[] AFTER_ALL_KEYS = new byte[PublicKey.LENGTH + 1];
 
     static {
-        Arrays.fill(BEHIND_ALL, (byte) 0xff);
+        Arrays.fill(AFTER_ALL_KEYS, (byte) 0xff);
     }
 
     private final ChainStorage storage;
@@ -156,8 +156,8 @@ public final class StateImport {
             PublicKey end = part.accounts().getLast().key();
             stageAccounts(
                     part.accounts(),
-                    after == null ? Records.bucket(bucket) : Records.behind(after),
-                    last ? StoredAccounts.endOf(bucket + 1) : Records.behind(end),
+                    after == null ? Records.bucket(bucket) : Records.keyAfter(after),
+                    last ? StoredAccounts.endOf(bucket + 1) : Records.keyAfter(end),
                     batch);
             BitSet here = done();
             here.set(bucket, last);
@@ -176,7 +176,7 @@ public final class StateImport {
         Set<PublicKey> kept = new HashSet<>();
         accounts.forEach(account -> kept.add(account.key()));
         if (holdsOthers(kept, from, until)) {
-            batch.deleteRange(Column.ACCOUNTS, from, until == null ? BEHIND_ALL : until);
+            batch.deleteRange(Column.ACCOUNTS, from, until == null ? AFTER_ALL_KEYS : until);
         }
         accounts.forEach(account -> stageAccount(account, batch));
     }
@@ -205,9 +205,9 @@ public final class StateImport {
     boolean undo(List<Allocation> allocations) {
         StorageBatch batch = new StorageBatch();
         if (putBack == 0) {
-            batch.deleteRange(Column.ACCOUNTS, Records.bucket(0), BEHIND_ALL);
+            batch.deleteRange(Column.ACCOUNTS, Records.bucket(0), AFTER_ALL_KEYS);
         }
-        int end = Math.min(putBack + GenesisState.ALLOCATIONS_A_BATCH, allocations.size());
+        int end = Math.min(putBack + GenesisState.ALLOCATIONS_PER_BATCH, allocations.size());
         for (Allocation allocation : allocations.subList(putBack, end)) {
             stageAccount(new AccountState(allocation.account(), allocation.amount(), 0), batch);
         }
@@ -249,7 +249,7 @@ public final class StateImport {
                 preparedHeight = 0;
             }
             StorageBatch batch = new StorageBatch();
-            long end = Math.min(base.height(), preparedHeight + HEIGHTS_A_STEP);
+            long end = Math.min(base.height(), preparedHeight + HEIGHTS_PER_STEP);
             for (long height = preparedHeight + 1; height <= end; height++) {
                 BlockHash hash = bestBranch.hashAt(height);
                 if (hash == null) {

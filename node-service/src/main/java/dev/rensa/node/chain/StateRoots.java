@@ -25,13 +25,13 @@ final class StateRoots {
     private final ChainStorage storage;
     private final BackgroundWork work;
 
-    /** Of the last state that was computed. */
+    /** The bucket roots of the last computed state. */
     private BucketRoots roots;
 
     /** Buckets touched since the last snapshot. */
     private BitSet touched;
 
-    /** Rows that name touched buckets lie from the first to below the next. */
+    /** The rows of touched buckets range from {@code firstRow} up to, but excluding, the next row. */
     private long firstRow;
 
     private long nextRow;

@@ -84,8 +84,8 @@ final class BlockPipeline implements BlockIntake {
     }
 
     /**
-     * Offers a block that was put together here, whose header is known. A wrong root is answered as a rejection that
-     * says nothing about the block.
+     * Offers a block that this node rebuilt, whose header is known. A wrong root is reported as a rejection that says
+     * nothing about the block.
      *
      * @param whenDone called once, on the writer thread and never within this call
      */

@@ -23,9 +23,7 @@ import java.util.Set;
  */
 final class ClockWatch {
 
-    /**
-     * What the protocol allows a block to be ahead (R-H6): two clocks that differ by more refuse each other's blocks.
-     */
+    /** How far ahead a block may be dated (R-H6): two clocks that differ by more refuse each other's blocks. */
     static final long TOLERANCE_MILLIS = Chain.MAX_FUTURE_MILLIS;
 
     private final Chain chain;

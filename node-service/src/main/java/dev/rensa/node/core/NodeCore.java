@@ -77,7 +77,7 @@ public final class NodeCore implements PeerEvents {
     private final TransactionRelay relay;
     private final CompactBlocks compact;
     private final BlockAnnouncer tips;
-    private final BlockAnnouncementTimes sightings;
+    private final BlockAnnouncementTimes announcementTimes;
     private final SnapshotServer snapshots;
     private final SnapshotJoin join;
     private final PeerExchange exchange;
@@ -121,7 +121,7 @@ public final class NodeCore implements PeerEvents {
         this.synchroniser =
                 new Synchroniser(chain, clock, timers, pipeline, serving, compact::isComing, listener::branchRefused);
         this.tips = new BlockAnnouncer(chain, relay, random, timers, chain::waitsForStateRoot);
-        this.sightings = new BlockAnnouncementTimes(listener);
+        this.announcementTimes = new BlockAnnouncementTimes(listener);
         this.snapshots = new SnapshotServer(chain, timers, states);
         this.join = new SnapshotJoin(chain, joinFromSnapshot, clock, timers, states, peerTips(), this::joined);
         this.exchange = new PeerExchange(random, timers, clock, proved);
@@ -237,20 +237,20 @@ public final class NodeCore implements PeerEvents {
     public void received(PeerLink link, Message message) {
         switch (message) {
             case Message.AnnounceTip(var header, var work) -> {
-                compact.tipTold(link, header);
-                tipTold(link, header, work);
+                compact.tipAnnounced(link, header);
+                tipAnnounced(link, header, work);
                 join.goOn();
             }
             case Message.CompactBlock block ->
-                compact.received(link, block, () -> tipTold(link, block.header(), block.work()));
-            case Message.GetBlockTransactions question -> synchroniser.asked(link, question);
+                compact.received(link, block, () -> tipAnnounced(link, block.header(), block.work()));
+            case Message.GetBlockTransactions request -> synchroniser.asked(link, request);
             case Message.BlockTransactions answer -> compact.received(link, answer);
-            case Message.GetHeaders question -> synchroniser.asked(link, question);
+            case Message.GetHeaders request -> synchroniser.asked(link, request);
             case Message.Headers answer -> {
                 synchroniser.received(link, answer);
                 join.goOn();
             }
-            case Message.GetBodies question -> synchroniser.asked(link, question);
+            case Message.GetBodies request -> synchroniser.asked(link, request);
             case Message.Bodies answer -> synchroniser.received(link, answer);
             case Message.AnnounceTransactions(var ids) -> relay.announced(link, ids);
             case Message.GetTransactions(var ids) -> relay.requested(link, ids);
@@ -262,9 +262,9 @@ public final class NodeCore implements PeerEvents {
                     relay.received(link, transactions);
                 }
             }
-            case Message.GetStateRoots question -> snapshots.asked(link, question);
+            case Message.GetStateRoots request -> snapshots.asked(link, request);
             case Message.StateRoots answer -> join.received(link, answer);
-            case Message.GetStateChunk question -> snapshots.asked(link, question);
+            case Message.GetStateChunk request -> snapshots.asked(link, request);
             case Message.StateChunk answer -> join.received(link, answer);
             case Message.Peers(var addresses) ->
                 listener.addressesLearned(link.info(), exchange.heard(link, addresses));
@@ -278,11 +278,11 @@ public final class NodeCore implements PeerEvents {
         }
     }
 
-    private void tipTold(PeerLink link, BlockHeader header, Work work) {
+    private void tipAnnounced(PeerLink link, BlockHeader header, Work work) {
         BlockHash hash = header.hash();
         tips.told(link.key(), hash);
         if (chain.find(hash).isEmpty()) {
-            sightings.seen(hash, clock.millis());
+            announcementTimes.seen(hash, clock.millis());
         }
         synchroniser.announced(link, header, work);
         noteNearness(link);
@@ -308,7 +308,7 @@ public final class NodeCore implements PeerEvents {
                 synchroniser.joined(change.connected());
                 for (Block block : change.connected()) {
                     tips.joined(block);
-                    sightings.connected(block.hash(), clock.millis());
+                    announcementTimes.connected(block.hash(), clock.millis());
                 }
             }
 

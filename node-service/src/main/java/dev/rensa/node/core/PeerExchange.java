@@ -31,13 +31,13 @@ final class PeerExchange {
     static final long REPEAT_MILLIS = 300_000;
 
     /** The number of addresses sent to a new peer: enough to choose from. */
-    static final int TOLD_TO_NEW = 64;
+    static final int SENT_TO_NEW = 64;
 
     /**
      * How many peers get a new peer's address, and how many addresses a periodic message has. In a large network,
      * addresses spread in steps.
      */
-    static final int TOLD_AT_ONCE = 8;
+    static final int SENT_AT_ONCE = 8;
 
     /** Addresses that a peer may send at once: one full message. */
     static final int HEARD_AT_ONCE = 256;
@@ -93,9 +93,9 @@ final class PeerExchange {
     }
 
     void connected(PeerLink link) {
-        tell(link, TOLD_TO_NEW);
+        tell(link, SENT_TO_NEW);
         addressOf(link)
-                .ifPresent(address -> sample(TOLD_AT_ONCE).forEach(other -> {
+                .ifPresent(address -> sample(SENT_AT_ONCE).forEach(other -> {
                     if (AddressGroups.mayTell(
                             address, other.info().remoteAddress().host())) {
                         other.send(new Message.Peers(List.of(address)));
@@ -114,10 +114,10 @@ final class PeerExchange {
         if (neighbour == null) {
             return List.of();
         }
-        String teller = from.info().remoteAddress().host();
+        String sender = from.info().remoteAddress().host();
         return addresses.stream()
                 .limit(neighbour.take(addresses.size(), clock.millis()))
-                .filter(address -> AddressGroups.mayTell(address, teller))
+                .filter(address -> AddressGroups.mayTell(address, sender))
                 .toList();
     }
 
@@ -131,7 +131,7 @@ final class PeerExchange {
 
     private void repeat() {
         start();
-        neighbours.values().forEach(each -> tell(each.link, TOLD_AT_ONCE));
+        neighbours.values().forEach(each -> tell(each.link, SENT_AT_ONCE));
     }
 
     private void tell(PeerLink link, int most) {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /** A source of addresses at which nodes may listen. */
 public interface CandidateSource {
 
-    /** What the API calls it: {@code probe}, {@code dns}, {@code static}, … */
+    /** The name in the API: {@code probe}, {@code dns}, {@code static}, … */
     String name();
 
     /**

@@ -182,7 +182,7 @@ final class CandidateTable {
     }
 
     /**
-     * What may be dialled.
+     * The addresses that may be dialled.
      *
      * @param open addresses whose nodes are not connected
      * @param further addresses that led to nodes which are connected by another one

@@ -24,7 +24,7 @@ final class DialOrder {
     record Due(PeerAddress address, boolean hearsay) {}
 
     /** No host has such a name. */
-    private static final String TOLD_NAMES = "(names)";
+    private static final String NAMES_FROM_PEERS = "(names)";
 
     private final RandomGenerator random;
 
@@ -48,7 +48,7 @@ final class DialOrder {
 
     private static String groupOf(PeerAddress address, boolean hearsay) {
         String group = AddressGroups.of(address.host());
-        return hearsay && group.equals(address.host()) ? TOLD_NAMES : group;
+        return hearsay && group.equals(address.host()) ? NAMES_FROM_PEERS : group;
     }
 
     private static void takeFirst(Deque<PeerAddress> queue, List<PeerAddress> order) {
@@ -70,7 +70,7 @@ final class DialOrder {
         Collections.sort(names);
         Collections.shuffle(names, random);
         names.sort(Comparator.comparingInt(
-                name -> name.equals(TOLD_NAMES) ? Integer.MAX_VALUE : linked.getOrDefault(name, 0)));
+                name -> name.equals(NAMES_FROM_PEERS) ? Integer.MAX_VALUE : linked.getOrDefault(name, 0)));
         names.forEach(name -> Collections.shuffle(groups.getOrDefault(name, List.of()), random));
         Deque<PeerAddress> order = new ArrayDeque<>();
         for (int round = 0; !names.isEmpty(); round++) {

@@ -33,10 +33,10 @@ public final class Discovery {
     static final int MAX_DIALS_IN_FLIGHT = 16;
 
     /** Dials of one run; the next one continues. */
-    static final int MAX_DIALS_A_RUN = 512;
+    static final int MAX_DIALS_PER_RUN = 512;
 
     /** Further addresses of connected nodes that are asked again in one run. */
-    static final int MAX_FURTHER_A_RUN = 8;
+    static final int MAX_FURTHER_PER_RUN = 8;
 
     /** Addresses of the last time this node ran that are dialled before all others. */
     static final int ANCHORS = 2;
@@ -44,7 +44,7 @@ public final class Discovery {
     /** How long an address whose node proved its key need not be probed again. */
     static final long PROVED_MILLIS = 3_600_000;
 
-    /** How long a run waits for its sources. What a slower one finds is dialled by the next run. */
+    /** How long a run waits for its sources. Later results are dialled by the next run. */
     static final long LOOKING_MILLIS = 3_000;
 
     private static final Logger LOG = Logger.getLogger(Discovery.class);
@@ -189,7 +189,7 @@ public final class Discovery {
             }
         });
         List<PeerAddress> further = due.further()
-                .subList(0, Math.min(MAX_FURTHER_A_RUN, due.further().size()));
+                .subList(0, Math.min(MAX_FURTHER_PER_RUN, due.further().size()));
         int places = network.freePlaces();
         if (places == 0) {
             List<PeerAddress> felt =
@@ -212,7 +212,7 @@ public final class Discovery {
             addresses.addAll(0, anchors);
         }
         return () -> addresses.stream()
-                .limit(MAX_DIALS_A_RUN)
+                .limit(MAX_DIALS_PER_RUN)
                 .takeWhile(_ -> network.freePlaces() > 0)
                 .iterator();
     }

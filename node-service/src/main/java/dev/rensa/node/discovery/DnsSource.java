@@ -27,7 +27,7 @@ public final class DnsSource implements CandidateSource {
     private static final Logger LOG = Logger.getLogger(DnsSource.class);
 
     /** Failures in a row of one name that are worth a line. */
-    private static final int TOLD_AFTER_FAILURES = 5;
+    private static final int LOG_AFTER_FAILURES = 5;
 
     private record Failing(int times, boolean told) {}
 
@@ -91,7 +91,7 @@ public final class DnsSource implements CandidateSource {
         }
         LOG.debugf("the name %s was not resolved: %s", name, failure.getMessage());
         failing.merge(name, new Failing(1, false), (before, _) -> {
-            boolean tell = before.times() + 1 >= TOLD_AFTER_FAILURES;
+            boolean tell = before.times() + 1 >= LOG_AFTER_FAILURES;
             if (tell && !before.told()) {
                 LOG.warnf(
                         "The name %s (rensa.discovery.dns.names) failed to resolve %d times in a row, so it "

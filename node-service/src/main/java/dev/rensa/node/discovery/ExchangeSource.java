@@ -28,7 +28,7 @@ public final class ExchangeSource implements CandidateSource {
     static final int MAX_ADDRESSES = 1_024;
 
     /** Maximum number of addresses from one peer. Its oldest one is evicted. */
-    static final int MAX_PER_TELLER = 64;
+    static final int MAX_PER_SENDER = 64;
 
     /** How long an address is kept unless it is sent again. */
     static final long FORGET_MILLIS = 3 * 3_600_000L;
@@ -38,7 +38,7 @@ public final class ExchangeSource implements CandidateSource {
     private final Map<PeerAddress, Told> told = new LinkedHashMap<>();
 
     /** The addresses from each peer, oldest first. */
-    private final Map<NodeKey, Set<PeerAddress>> byTeller = new HashMap<>();
+    private final Map<NodeKey, Set<PeerAddress>> bySender = new HashMap<>();
 
     /** The addresses from each network of peers, oldest first. */
     private final Map<String, Set<PeerAddress>> byGroup = new HashMap<>();
@@ -60,8 +60,8 @@ public final class ExchangeSource implements CandidateSource {
             // The first sender keeps the slot, so a peer cannot take over addresses by repeating them.
             Told after = before == null ? new Told(by.key(), group, now) : new Told(before.by(), before.group(), now);
             forget(address);
-            if (before == null && tellerOf(after).size() >= MAX_PER_TELLER) {
-                forget(tellerOf(after).iterator().next());
+            if (before == null && senderOf(after).size() >= MAX_PER_SENDER) {
+                forget(senderOf(after).iterator().next());
             }
             remember(address, after);
         }
@@ -96,14 +96,14 @@ public final class ExchangeSource implements CandidateSource {
 
     private void remember(PeerAddress address, Told word) {
         told.put(address, word);
-        byTeller.computeIfAbsent(word.by(), _ -> new LinkedHashSet<>()).add(address);
+        bySender.computeIfAbsent(word.by(), _ -> new LinkedHashSet<>()).add(address);
         byGroup.computeIfAbsent(word.group(), _ -> new LinkedHashSet<>()).add(address);
     }
 
     private void forget(PeerAddress address) {
         Told word = told.remove(address);
         if (word != null) {
-            removeFrom(byTeller, word.by(), address);
+            removeFrom(bySender, word.by(), address);
             removeFrom(byGroup, word.group(), address);
         }
     }
@@ -115,8 +115,8 @@ public final class ExchangeSource implements CandidateSource {
         });
     }
 
-    private Set<PeerAddress> tellerOf(Told word) {
-        return byTeller.getOrDefault(word.by(), Set.of());
+    private Set<PeerAddress> senderOf(Told word) {
+        return bySender.getOrDefault(word.by(), Set.of());
     }
 
     private Set<PeerAddress> fullest() {

@@ -15,10 +15,10 @@ final class HeardBeacons {
     static final int MAX_ADDRESSES = 256;
 
     /** Ports at one address: the nodes of one machine. */
-    static final int MAX_PORTS_AN_ADDRESS = 16;
+    static final int MAX_PORTS_PER_ADDRESS = 16;
 
     /** Maximum number of datagrams processed per second, from all senders together. */
-    static final int MAX_A_SECOND = 200;
+    static final int MAX_PER_SECOND = 200;
 
     private static final long SECOND_MILLIS = 1_000;
 
@@ -44,7 +44,7 @@ final class HeardBeacons {
             secondBegunMillis = now;
             inThisSecond = 0;
         }
-        if (++inThisSecond > MAX_A_SECOND) {
+        if (++inThisSecond > MAX_PER_SECOND) {
             return;
         }
         Beacon.parse(datagram)
@@ -58,7 +58,7 @@ final class HeardBeacons {
         long there = heard.keySet().stream()
                 .filter(other -> other.host().equals(address.host()))
                 .count();
-        if (known || there < MAX_PORTS_AN_ADDRESS) {
+        if (known || there < MAX_PORTS_PER_ADDRESS) {
             heard.put(address, now);
         }
         if (heard.size() > MAX_ADDRESSES) {

@@ -27,7 +27,7 @@ public final class OwnAddresses implements Predicate<PeerAddress> {
     private record Machine(Set<InetAddress> addresses, long untilMillis) {}
 
     /**
-     * Takes what the transport was bound to.
+     * Takes the address that the transport is bound to.
      *
      * @param bindHost a literal address or name; {@code 0.0.0.0} and {@code ::} mean all addresses of this machine
      */
@@ -69,7 +69,7 @@ public final class OwnAddresses implements Predicate<PeerAddress> {
                     .flatMap(NetworkInterface::inetAddresses)
                     .collect(Collectors.toUnmodifiableSet());
         } catch (SocketException e) {
-            // The dial of an address of ours ends with self-connection instead.
+            // Dialling an own address then ends with self-connection instead.
             return Set.of();
         }
     }

@@ -8,7 +8,7 @@ final class Announcer {
     private final NodeKey key;
 
     /** Wanted transactions that this peer announced and that were not requested because of a limit. */
-    final ShortIdQueue unasked = new ShortIdQueue(WantedTransactions.MAX_WANTED_A_PEER);
+    final ShortIdQueue unasked = new ShortIdQueue(WantedTransactions.MAX_WANTED_PER_PEER);
 
     /** Entries among the wanted that name this peer. */
     int wanted;
@@ -36,11 +36,11 @@ final class Announcer {
     boolean hasRoom(int askedOfAll) {
         int busy = asked + checking;
         return busy < quota
-                && (askedOfAll < WantedTransactions.MAX_ASKED || busy < WantedTransactions.SURE_ASKED_A_PEER);
+                && (askedOfAll < WantedTransactions.MAX_ASKED || busy < WantedTransactions.GUARANTEED_ASKED_PER_PEER);
     }
 
     /** Records that a request was sent. */
-    void questionSent(long nowMillis) {
+    void requestSent(long nowMillis) {
         if (silentSinceMillis == 0) {
             silentSinceMillis = nowMillis;
         }

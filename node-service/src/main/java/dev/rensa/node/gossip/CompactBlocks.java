@@ -51,7 +51,7 @@ public final class CompactBlocks {
     static final long HOLD_MILLIS = 250;
 
     /** Requests whose late answers are still understood. */
-    static final int MAX_QUESTIONS = 256;
+    static final int MAX_REQUESTS = 256;
 
     /** Blocks that are not taken in compact form again after that failed. */
     static final int MAX_GIVEN_UP = 64;
@@ -72,12 +72,12 @@ public final class CompactBlocks {
     private final Set<BlockHash> givenUp = new LinkedHashSet<>();
 
     /** Open requests, including those that timed out. */
-    private final Set<Question> questions = new LinkedHashSet<>();
+    private final Set<Request> requests = new LinkedHashSet<>();
 
     /** Connected peers that let a request time out and have not responded since. The node does not wait for them. */
     private final Set<NodeKey> late = new HashSet<>();
 
-    private record Question(NodeKey peer, BlockHash block) {}
+    private record Request(NodeKey peer, BlockHash block) {}
 
     /** Where rebuilt blocks go. */
     @FunctionalInterface
@@ -127,7 +127,7 @@ public final class CompactBlocks {
     }
 
     public void disconnected(NodeKey key) {
-        questions.removeIf(question -> question.peer().equals(key));
+        requests.removeIf(request -> request.peer().equals(key));
         late.remove(key);
         for (Map<NodeKey, Attempt> tried : List.copyOf(attempts.values())) {
             Attempt attempt = tried.get(key);
@@ -146,7 +146,7 @@ public final class CompactBlocks {
      * A peer announced only a tip, and its header is not validated yet. When others may give the same block in compact
      * form, its body is not asked for at once.
      */
-    public void tipTold(PeerLink from, BlockHeader header) {
+    public void tipAnnounced(PeerLink from, BlockHeader header) {
         BlockHash hash = header.hash();
         if (stateOf(header.parent()) == BlockState.CONNECTED
                 && chain.find(hash).isEmpty()
@@ -228,7 +228,7 @@ public final class CompactBlocks {
 
     /** Receives the missing transactions. */
     public void received(PeerLink link, Message.BlockTransactions answer) {
-        if (!questions.remove(new Question(link.key(), answer.block()))) {
+        if (!requests.remove(new Request(link.key(), answer.block()))) {
             link.penalise(
                     10,
                     new Rejection(
@@ -289,13 +289,13 @@ public final class CompactBlocks {
             return;
         }
         attempt.asked = true;
-        Question question = new Question(attempt.link.key(), hash);
-        questions.add(question);
-        if (questions.size() > MAX_QUESTIONS) {
-            questions.remove(questions.iterator().next());
+        Request request = new Request(attempt.link.key(), hash);
+        requests.add(request);
+        if (requests.size() > MAX_REQUESTS) {
+            requests.remove(requests.iterator().next());
         }
         timers.after(TIMEOUT_MILLIS, () -> {
-            if (questions.contains(question)) {
+            if (requests.contains(request)) {
                 late.add(attempt.link.key());
                 fail(attempt);
             }

@@ -21,7 +21,7 @@ final class DeferredTransactions {
     static final int MAX_DEFERRED = 4_000;
 
     /** Maximum number from one peer, 85 KB at the largest; what it sends beyond them is not kept. */
-    static final int MAX_A_PEER = 200;
+    static final int MAX_PER_PEER = 200;
 
     /** How long one may wait: several blocks. */
     static final long MAX_WAIT_MILLIS = 60_000;
@@ -44,7 +44,7 @@ final class DeferredTransactions {
 
     void defer(Deferred deferred) {
         int present = countByPeer.getOrDefault(deferred.from(), 0);
-        if (present >= MAX_A_PEER
+        if (present >= MAX_PER_PEER
                 || waiting.putIfAbsent(deferred.transaction().id().prefix(), deferred) != null) {
             return;
         }

@@ -53,7 +53,7 @@ final class RelayPeer {
     private final ShortIdQueue waiting = new ShortIdQueue(MAX_WAITING);
     private final ShortIdQueue owed = new ShortIdQueue(MAX_OWED);
 
-    /** What was in the mempool when relaying began and was not announced yet. */
+    /** Transactions that were in the mempool when relaying began and are not announced yet. */
     private Iterator<Transaction> backlog = Collections.emptyIterator();
 
     private boolean near;

@@ -152,14 +152,14 @@ public final class TransactionRelay {
             return;
         }
         long now = clock.millis();
-        ShortIdRequests questions = new ShortIdRequests();
+        ShortIdRequests outgoing = new ShortIdRequests();
         ids.forEach(id -> {
             peer.announced(id);
             if (!offers.isWaiting(id) && !received.isSettled(id)) {
-                requests.announced(link.key(), id, now, questions);
+                requests.announced(link.key(), id, now, outgoing);
             }
         });
-        send(questions);
+        send(outgoing);
     }
 
     /** A peer asks for transactions that were announced to it. */
@@ -177,10 +177,10 @@ public final class TransactionRelay {
     /** A peer does not have what it was asked for. */
     public void gone(PeerLink link, ShortIds ids) {
         long now = clock.millis();
-        ShortIdRequests questions = new ShortIdRequests();
+        ShortIdRequests outgoing = new ShortIdRequests();
         if (peers.containsKey(link.key())) {
-            ids.forEach(id -> requests.gone(link.key(), id, now, questions));
-            send(questions);
+            ids.forEach(id -> requests.gone(link.key(), id, now, outgoing));
+            send(outgoing);
         }
     }
 
@@ -349,14 +349,14 @@ public final class TransactionRelay {
 
     private void askMore(NodeKey key) {
         if (peers.containsKey(key)) {
-            ShortIdRequests questions = new ShortIdRequests();
-            requests.askMore(key, clock.millis(), questions);
-            send(questions);
+            ShortIdRequests outgoing = new ShortIdRequests();
+            requests.askMore(key, clock.millis(), outgoing);
+            send(outgoing);
         }
     }
 
-    private void send(ShortIdRequests questions) {
-        questions.forEach((key, ids) -> {
+    private void send(ShortIdRequests outgoing) {
+        outgoing.forEach((key, ids) -> {
             RelayPeer peer = peers.get(key);
             for (int from = 0; peer != null && from < ids.length; from += MessageLimits.MAX_TRANSACTIONS) {
                 long[] part =
@@ -381,9 +381,9 @@ public final class TransactionRelay {
     }
 
     private void askAgain() {
-        ShortIdRequests questions = new ShortIdRequests();
-        requests.askAgain(clock.millis(), questions);
-        send(questions);
+        ShortIdRequests outgoing = new ShortIdRequests();
+        requests.askAgain(clock.millis(), outgoing);
+        send(outgoing);
     }
 
     private void count(TransactionEvent event, int count) {

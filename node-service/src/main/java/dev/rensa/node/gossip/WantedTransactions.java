@@ -31,13 +31,14 @@ final class WantedTransactions {
     static final int MAX_WANTED = 100_000;
 
     /** Maximum number that one peer announced. */
-    static final int MAX_WANTED_A_PEER = 20_000;
+    static final int MAX_WANTED_PER_PEER = 20_000;
 
     /** Ids that are remembered of each peer however many others announced. */
-    static final int SURE_WANTED_A_PEER = 1_000;
+    static final int GUARANTEED_WANTED_PER_PEER = 1_000;
 
     /**
-     * Maximum number of transactions that are asked for and not here: a second's worth of signature checks on one core.
+     * Maximum number of transactions that are requested and not yet received: a second's worth of signature checks on
+     * one core.
      */
     static final int MAX_ASKED = 30_000;
 
@@ -48,7 +49,7 @@ final class WantedTransactions {
     static final int MIN_QUOTA = 16;
 
     /** Requests that each peer may be asked however many are open elsewhere. */
-    static final int SURE_ASKED_A_PEER = 250;
+    static final int GUARANTEED_ASKED_PER_PEER = 250;
 
     /** Maximum number of announcers that are remembered for one transaction. */
     static final int MAX_ANNOUNCERS = 8;
@@ -73,14 +74,14 @@ final class WantedTransactions {
     }
 
     /** Records that a peer has an unknown transaction, and requests it if the limits allow. */
-    void announced(NodeKey peer, long id, long nowMillis, ShortIdRequests questions) {
+    void announced(NodeKey peer, long id, long nowMillis, ShortIdRequests requests) {
         Announcer announcer = announcer(peer);
         Wanted entry = wanted.get(id);
-        if (announcer.wanted >= MAX_WANTED_A_PEER) {
+        if (announcer.wanted >= MAX_WANTED_PER_PEER) {
             return;
         }
         if (entry == null) {
-            if (wanted.size() >= MAX_WANTED && announcer.wanted >= SURE_WANTED_A_PEER) {
+            if (wanted.size() >= MAX_WANTED && announcer.wanted >= GUARANTEED_WANTED_PER_PEER) {
                 return;
             }
             entry = new Wanted(id);
@@ -93,12 +94,12 @@ final class WantedTransactions {
         }
         entry.announcers.add(announcer);
         announcer.wanted++;
-        if (entry.askedOf == null && !ask(entry, nowMillis, questions)) {
+        if (entry.askedOf == null && !ask(entry, nowMillis, requests)) {
             announcer.unasked.add(id);
         }
     }
 
-    /** It arrived from somewhere, or is not wanted any more. */
+    /** Records that a transaction has arrived or is no longer wanted. */
     void settled(long id) {
         Wanted entry = wanted.remove(id);
         if (entry != null) {
@@ -119,30 +120,30 @@ final class WantedTransactions {
     }
 
     /** The peer does not have it any more: the next one is asked. */
-    void gone(NodeKey peer, long id, long nowMillis, ShortIdRequests questions) {
+    void gone(NodeKey peer, long id, long nowMillis, ShortIdRequests requests) {
         Announcer announcer = announcer(peer);
         announcer.heard();
         Wanted entry = wanted.get(id);
         if (entry != null && entry.askedOf == announcer) {
             release(entry);
-            askOrForget(entry, nowMillis, questions);
+            askOrForget(entry, nowMillis, requests);
         }
     }
 
     /** Requests the transactions that were waiting for free quota. */
-    void askMore(NodeKey peer, long nowMillis, ShortIdRequests questions) {
+    void askMore(NodeKey peer, long nowMillis, ShortIdRequests requests) {
         Announcer announcer = announcer(peer);
         while (!announcer.unasked.isEmpty() && announcer.hasRoom(asked)) {
             Wanted entry = wanted.get(announcer.unasked.poll());
             if (entry != null && entry.askedOf == null) {
-                ask(entry, nowMillis, questions);
+                ask(entry, nowMillis, requests);
             }
         }
     }
 
     /** A request is on its way. */
     void sent(NodeKey peer, long nowMillis) {
-        announcer(peer).questionSent(nowMillis);
+        announcer(peer).requestSent(nowMillis);
     }
 
     /** A request could not be sent. The peer is not at fault and is asked again in the next round. */
@@ -157,7 +158,7 @@ final class WantedTransactions {
     }
 
     /** Gives up on peers that did not deliver in time, and chooses which peer to ask next. */
-    void askAgain(long nowMillis, ShortIdRequests questions) {
+    void askAgain(long nowMillis, ShortIdRequests requests) {
         List<Wanted> open = new ArrayList<>();
         wanted.forEach(entry -> {
             if (entry.askedOf == null || nowMillis >= entry.deadlineMillis) {
@@ -172,7 +173,7 @@ final class WantedTransactions {
             }
         }
         late.forEach(announcer -> announcer.missedADeadline(nowMillis));
-        open.forEach(entry -> askOrForget(entry, nowMillis, questions));
+        open.forEach(entry -> askOrForget(entry, nowMillis, requests));
     }
 
     /** While this side does not read what the peer sends, its silence does not count. */
@@ -190,7 +191,7 @@ final class WantedTransactions {
                 .toList();
     }
 
-    /** What was asked of this peer may be asked of others now. */
+    /** Releases this peer's open requests for other peers. */
     void disconnected(NodeKey peer) {
         Announcer gone = announcers.remove(peer);
         if (gone != null) {
@@ -224,16 +225,16 @@ final class WantedTransactions {
         return announcers.computeIfAbsent(peer, Announcer::new);
     }
 
-    private void askOrForget(Wanted entry, long nowMillis, ShortIdRequests questions) {
+    private void askOrForget(Wanted entry, long nowMillis, ShortIdRequests requests) {
         if (entry.announcers.isEmpty()) {
             wanted.remove(entry.id);
         } else {
-            ask(entry, nowMillis, questions);
+            ask(entry, nowMillis, requests);
         }
     }
 
     /** Asks the announcer that delivers best among those with room; false if none has any. */
-    private boolean ask(Wanted entry, long nowMillis, ShortIdRequests questions) {
+    private boolean ask(Wanted entry, long nowMillis, ShortIdRequests requests) {
         Announcer best = null;
         for (Announcer announcer : entry.announcers) {
             if (announcer.hasRoom(asked) && (best == null || announcer.quota > best.quota)) {
@@ -248,7 +249,7 @@ final class WantedTransactions {
         entry.deadlineMillis = nowMillis + TIMEOUT_MILLIS;
         best.asked++;
         asked++;
-        questions.add(best.key(), entry.id);
+        requests.add(best.key(), entry.id);
         return true;
     }
 

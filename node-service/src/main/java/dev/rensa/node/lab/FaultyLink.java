@@ -63,7 +63,7 @@ final class FaultyLink extends ForwardingLink {
     }
 
     /** Applies a new fault. Held messages are sent immediately if it has no delay. */
-    synchronized void suffer(LinkFault newFault) {
+    synchronized void applyFault(LinkFault newFault) {
         fault = newFault;
         random = newFault.isNone() ? null : randomness.apply(newFault.seed() ^ key().hashCode());
         if (!newFault.delays()) {

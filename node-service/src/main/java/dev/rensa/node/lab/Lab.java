@@ -134,7 +134,7 @@ public final class Lab implements PeerEvents {
     }
 
     private void apply(FaultyLink link) {
-        link.suffer(faultOf(link.key()));
+        link.applyFault(faultOf(link.key()));
         judge(link.key()).ifPresent(link::disconnect);
     }
 
@@ -146,7 +146,7 @@ public final class Lab implements PeerEvents {
     @Override
     public void connected(PeerLink link) {
         FaultyLink faulty = new FaultyLink(link, clock, timers, randomness, held);
-        faulty.suffer(faultOf(link.key()));
+        faulty.applyFault(faultOf(link.key()));
         links.put(link, faulty);
         node.connected(faulty);
         // It may have been admitted just before the fault was set.

@@ -24,7 +24,7 @@ public final class ChainImport {
     private static final int BUFFER_BYTES = 1 << 20;
 
     /** Blocks between two syncs of the disk: a power loss costs importing that many once more. */
-    private static final int BLOCKS_A_SYNC = 1_000;
+    private static final int BLOCKS_PER_SYNC = 1_000;
 
     private final Chain chain;
     private final Runnable persist;
@@ -125,7 +125,7 @@ public final class ChainImport {
         }
         taken++;
         progress.at("blocks", block.height(), total);
-        if (taken % BLOCKS_A_SYNC == 0) {
+        if (taken % BLOCKS_PER_SYNC == 0) {
             persist.run();
         }
     }

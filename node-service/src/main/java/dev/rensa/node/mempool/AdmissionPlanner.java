@@ -39,7 +39,7 @@ final class AdmissionPlanner {
                         rules.checkFunds(transaction, account, account.balance().mon()));
     }
 
-    /** Validates an offer whose signature holds and that does not wait here. Writer thread only. */
+    /** Validates an offer that has a valid signature and is not in the mempool. Writer thread only. */
     AdmissionPlan plan(Transaction transaction, SenderQueue queue) {
         PooledTransaction replaced = queue.get(transaction.nonce());
         Optional<Rejection> refusal = rules.checkForm(transaction)
@@ -82,7 +82,7 @@ final class AdmissionPlanner {
      */
     private AdmissionPlan planRoom(Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced) {
         long freed = replaced == null ? 0 : replaced.transaction().size();
-        EvictionPlan room =
+        EvictionPlan eviction =
                 new EvictionPlan(transaction, replaced, index.bytes() - freed + transaction.size() - limits.maxBytes());
         boolean senderFull = replaced == null && queue.size() >= limits.maxPerSender();
         PooledTransaction tooFar = senderFull ? queue.last() : null;
@@ -90,10 +90,10 @@ final class AdmissionPlanner {
             if (tooFar.nonce() < transaction.nonce()) {
                 return new AdmissionPlan.Refuse(rules.senderLimit());
             }
-            room.add(tooFar);
+            eviction.add(tooFar);
         }
         Optional<List<PooledTransaction>> victims =
-                room.complete(index.byFee().descendingMap().values());
+                eviction.complete(index.byFee().descendingMap().values());
         return victims.isEmpty()
                 ? new AdmissionPlan.Refuse(rules.full(feeToEnter(transaction.size())))
                 : new AdmissionPlan.Take(queue, replaced, victims.get(), tooFar);

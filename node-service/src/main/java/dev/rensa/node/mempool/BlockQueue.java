@@ -28,8 +28,8 @@ public record BlockQueue(int ahead, long bytesAhead, long blocks, boolean orMore
                 orMore = true;
                 break;
             }
-            boolean behindIt = other.queue() == entry.queue() && other.nonce() >= entry.nonce();
-            if (!behindIt && other.isPending()) {
+            boolean afterIt = other.queue() == entry.queue() && other.nonce() >= entry.nonce();
+            if (!afterIt && other.isPending()) {
                 ahead++;
                 bytes += other.transaction().size();
             }

@@ -59,9 +59,9 @@ final class EvictionPlan {
         SenderQueue queue = lowest.queue();
         PooledTransaction victim = queue.last();
         while (victim != null && victim.nonce() >= lowest.nonce() && excessBytes > 0) {
-            boolean standsUponIt =
+            boolean dependsOnIt =
                     victim.transaction().sender().equals(offered.sender()) && victim.nonce() < offered.nonce();
-            if (standsUponIt || victim == replaced) {
+            if (dependsOnIt || victim == replaced) {
                 return false;
             }
             if (!victims.contains(victim)) {

@@ -9,10 +9,10 @@ class FeePosition implements Comparable<FeePosition> {
     private final long sequence;
 
     /**
-     * A place.
+     * Creates a position.
      *
      * @param feeRate in the unit of {@link FeeRate}
-     * @param sequence rises with each transaction that was taken
+     * @param sequence rises with each transaction that was accepted
      */
     FeePosition(long feeRate, long sequence) {
         this.feeRate = feeRate;

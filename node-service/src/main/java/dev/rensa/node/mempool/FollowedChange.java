@@ -19,7 +19,7 @@ import java.util.Set;
  */
 record FollowedChange(Set<PublicKey> accounts, Set<TransactionId> connected, List<Transaction> abandoned) {
 
-    /** Nothing that waits here is touched. */
+    /** A change that does not affect the mempool. */
     static final FollowedChange NONE = new FollowedChange(Set.of(), Set.of(), List.of());
 
     static FollowedChange of(ChainChange change) {

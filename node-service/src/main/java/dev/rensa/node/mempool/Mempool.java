@@ -178,7 +178,7 @@ public final class Mempool {
         return new Selection(selections, maxBytes).choose(index.byFee().values());
     }
 
-    /** Whether it waits here. From any thread. */
+    /** Whether the transaction is in the mempool. From any thread. */
     public boolean contains(TransactionId id) {
         return index.find(id) != null;
     }
@@ -218,7 +218,7 @@ public final class Mempool {
         return BlockQueue.of(entry, index.byFee().values(), chain.genesis().maxBlockBytes(), BlockQueue.MAX_WALKED);
     }
 
-    /** What to pay to be mined soon, the soonest first. From any thread; the cost grows with the mempool. */
+    /** The fee estimates, the soonest first. From any thread; the cost grows with the mempool. */
     public List<FeeEstimate> estimateFees() {
         return ladder.estimate(planner.minimumFee(), view.minimumFee());
     }

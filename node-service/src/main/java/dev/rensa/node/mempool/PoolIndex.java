@@ -89,14 +89,14 @@ final class PoolIndex {
         }
     }
 
-    /** Those that may not be mined at this height any more. */
+    /** Transactions that may not be mined at this height any more. */
     List<PooledTransaction> expiredAt(long height) {
         List<PooledTransaction> expired = new ArrayList<>();
         byLastHeight.headMap(height).values().forEach(expired::addAll);
         return expired;
     }
 
-    /** Those that came before a time, oldest first. */
+    /** Transactions that arrived before a time, oldest first. */
     List<PooledTransaction> olderThan(long arrivedMillis) {
         List<PooledTransaction> old = new ArrayList<>();
         for (PooledTransaction entry : byAge.values()) {

@@ -30,7 +30,7 @@ public final class PooledTransaction extends FeePosition {
         return arrivedMillis;
     }
 
-    /** What it pays, in mon per 1,024 bytes. */
+    /** The fee rate, in mon per 1,024 bytes. */
     public long feePerKib() {
         return feeRate();
     }

@@ -87,7 +87,7 @@ final class SenderQueue {
         return List.copyOf(entries.values());
     }
 
-    /** Those from a nonce on, ascending. */
+    /** The transactions from a nonce on, ascending. */
     Collection<PooledTransaction> from(long nonce) {
         return entries.tailMap(nonce, true).values();
     }

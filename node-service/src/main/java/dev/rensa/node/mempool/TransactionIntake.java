@@ -56,8 +56,8 @@ public final class TransactionIntake {
     }
 
     /**
-     * The same for what peers send: the cheap checks are made off the writer thread too, because they may read accounts
-     * from the disk. It answers after this call.
+     * Offers transactions from peers. The cheap checks are made off the writer thread too, because they may read
+     * accounts from the disk. It answers after this call.
      */
     public void offerAside(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         checks.check(

@@ -42,7 +42,7 @@ public final class AnswersInOrder {
     private final Timers timers;
     private final Worker worker;
     private final Answerer answerer;
-    private final Map<NodeKey, Customer> customers = new HashMap<>();
+    private final Map<NodeKey, Requester> requesters = new HashMap<>();
     private long sendingBytes;
 
     /** Makes answers. */
@@ -53,7 +53,7 @@ public final class AnswersInOrder {
          *
          * @param briefly whether it should be filled to {@link #SHORT_FILL_BYTES} only, if it can be
          */
-        Optional<Message> answer(PeerLink link, Message question, boolean briefly);
+        Optional<Message> answer(PeerLink link, Message request, boolean briefly);
     }
 
     /** Where answers are made; calls back on the writer thread. */
@@ -70,16 +70,16 @@ public final class AnswersInOrder {
     public record Served(boolean sent, long bytes) {}
 
     /** A peer whose requests are not all answered, or that has not read the last answer. */
-    private static final class Customer {
+    private static final class Requester {
         private final PeerLink link;
-        private final Deque<Message> questions = new ArrayDeque<>();
+        private final Deque<Message> requests = new ArrayDeque<>();
         private boolean busy;
         private long sendingBytes;
 
         /** Whether the link refused the last response. It is rebuilt only when there may be room. */
         private boolean refused;
 
-        Customer(PeerLink link) {
+        Requester(PeerLink link) {
             this.link = link;
         }
     }
@@ -91,7 +91,7 @@ public final class AnswersInOrder {
     }
 
     public void disconnected(NodeKey key) {
-        Customer gone = customers.remove(key);
+        Requester gone = requesters.remove(key);
         if (gone != null) {
             sendingBytes -= gone.sendingBytes;
         }
@@ -103,14 +103,14 @@ public final class AnswersInOrder {
      * @param alike with which of the peer's requests it shares a bound
      * @return false if {@link #MAX_WAITING} of those wait already
      */
-    public boolean offer(PeerLink link, Message question, Predicate<Message> alike) {
-        Customer customer = customers.computeIfAbsent(link.key(), _ -> new Customer(link));
-        if (customer.questions.stream().filter(alike).count() >= MAX_WAITING) {
+    public boolean offer(PeerLink link, Message request, Predicate<Message> alike) {
+        Requester requester = requesters.computeIfAbsent(link.key(), _ -> new Requester(link));
+        if (requester.requests.stream().filter(alike).count() >= MAX_WAITING) {
             return false;
         }
-        customer.questions.add(question);
-        if (!customer.busy) {
-            serve(customer);
+        requester.requests.add(request);
+        if (!requester.busy) {
+            serve(requester);
         }
         return true;
     }
@@ -121,55 +121,55 @@ public final class AnswersInOrder {
                 new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent too many concurrent requests"));
     }
 
-    private void serve(Customer customer) {
-        customer.busy = false;
-        if (customers.get(customer.link.key()) != customer) {
+    private void serve(Requester requester) {
+        requester.busy = false;
+        if (requesters.get(requester.link.key()) != requester) {
             return;
         }
-        if (customer.link.queuedBytes() > LINK_LOW_BYTES) {
-            retry(customer, RETRY_MILLIS);
+        if (requester.link.queuedBytes() > LINK_LOW_BYTES) {
+            retry(requester, RETRY_MILLIS);
             return;
         }
-        if (customer.refused && !customer.link.hasRoomForAnswers()) {
-            retry(customer, REFUSED_MILLIS);
+        if (requester.refused && !requester.link.hasRoomForAnswers()) {
+            retry(requester, REFUSED_MILLIS);
             return;
         }
-        sendingBytes -= customer.sendingBytes;
-        customer.sendingBytes = 0;
-        Message question = customer.questions.peek();
-        if (question == null) {
-            customers.remove(customer.link.key());
+        sendingBytes -= requester.sendingBytes;
+        requester.sendingBytes = 0;
+        Message request = requester.requests.peek();
+        if (request == null) {
+            requesters.remove(requester.link.key());
             return;
         }
         boolean briefly = sendingBytes >= MAX_SENDING_BYTES;
-        customer.busy = true;
-        worker.compute(() -> answer(customer.link, question, briefly), served -> served(customer, served));
+        requester.busy = true;
+        worker.compute(() -> answer(requester.link, request, briefly), served -> served(requester, served));
     }
 
     /** Runs off the writer thread. */
-    private Served answer(PeerLink link, Message question, boolean briefly) {
-        return answerer.answer(link, question, briefly)
+    private Served answer(PeerLink link, Message request, boolean briefly) {
+        return answerer.answer(link, request, briefly)
                 .map(answer -> new Served(link.send(answer), MessageCodec.expectedBytes(answer)))
                 .orElse(new Served(true, 0));
     }
 
-    private void served(Customer customer, Served served) {
-        if (customers.get(customer.link.key()) != customer) {
+    private void served(Requester requester, Served served) {
+        if (requesters.get(requester.link.key()) != requester) {
             return;
         }
-        customer.refused = !served.sent;
+        requester.refused = !served.sent;
         if (!served.sent) {
-            retry(customer, REFUSED_MILLIS);
+            retry(requester, REFUSED_MILLIS);
             return;
         }
-        customer.questions.poll();
-        customer.sendingBytes = served.bytes;
+        requester.requests.poll();
+        requester.sendingBytes = served.bytes;
         sendingBytes += served.bytes;
-        serve(customer);
+        serve(requester);
     }
 
-    private void retry(Customer customer, long pauseMillis) {
-        customer.busy = true;
-        timers.after(pauseMillis, () -> serve(customer));
+    private void retry(Requester requester, long pauseMillis) {
+        requester.busy = true;
+        timers.after(pauseMillis, () -> serve(requester));
     }
 }

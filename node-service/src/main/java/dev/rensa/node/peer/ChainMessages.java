@@ -33,11 +33,11 @@ final class ChainMessages {
             reader -> new AnnounceTip(BlockHeader.read(reader), Work.fromBytes(reader.readBytes(Work.LENGTH))),
             _ -> BlockHeader.BYTES + Work.LENGTH);
 
-    static final BodyCodec<GetHeaders> HEADERS_QUESTION = new BodyCodec<>(
+    static final BodyCodec<GetHeaders> HEADERS_REQUEST = new BodyCodec<>(
             GetHeaders.class,
-            (writer, question) -> writeHashes(writer, MessageLimits.MAX_LOCATOR, question.locator()),
+            (writer, request) -> writeHashes(writer, MessageLimits.MAX_LOCATOR, request.locator()),
             reader -> new GetHeaders(readHashes(reader, MessageLimits.MAX_LOCATOR)),
-            question -> question.locator().size() * BlockHash.LENGTH);
+            request -> request.locator().size() * BlockHash.LENGTH);
 
     static final BodyCodec<Headers> HEADERS = new BodyCodec<>(
             Headers.class,
@@ -46,11 +46,11 @@ final class ChainMessages {
             reader -> new Headers(reader.readList(MessageLimits.MAX_HEADERS, BlockHeader.BYTES, BlockHeader::read)),
             answer -> answer.headers().size() * BlockHeader.BYTES);
 
-    static final BodyCodec<GetBodies> BODIES_QUESTION = new BodyCodec<>(
+    static final BodyCodec<GetBodies> BODIES_REQUEST = new BodyCodec<>(
             GetBodies.class,
-            (writer, question) -> writeHashes(writer, MessageLimits.MAX_BODIES, question.hashes()),
+            (writer, request) -> writeHashes(writer, MessageLimits.MAX_BODIES, request.hashes()),
             reader -> new GetBodies(readHashes(reader, MessageLimits.MAX_BODIES)),
-            question -> question.hashes().size() * BlockHash.LENGTH);
+            request -> request.hashes().size() * BlockHash.LENGTH);
 
     static final BodyCodec<Bodies> BODIES = new BodyCodec<>(
             Bodies.class,

@@ -11,9 +11,7 @@ final class CloseReason {
     private final AtomicBoolean begun = new AtomicBoolean();
     private volatile @Nullable Rejection ours;
 
-    /**
-     * What the peer gave as its reason; known a little after its bytes came in, so maybe after the connection closed.
-     */
+    /** The peer's reason. It is decoded asynchronously, so it may be set after the connection has closed. */
     private volatile @Nullable Rejection theirs;
 
     /** Starts closing, unless that has already begun. */

@@ -24,11 +24,11 @@ final class CompactBlockMessages {
     static final BodyCodec<CompactBlock> BLOCK = new BodyCodec<>(
             CompactBlock.class, CompactBlockMessages::write, CompactBlockMessages::read, CompactBlockMessages::bytesOf);
 
-    static final BodyCodec<GetBlockTransactions> QUESTION = new BodyCodec<>(
+    static final BodyCodec<GetBlockTransactions> REQUEST = new BodyCodec<>(
             GetBlockTransactions.class,
             CompactBlockMessages::write,
-            CompactBlockMessages::readQuestion,
-            question -> BlockHash.LENGTH + question.indexes().size() * Integer.BYTES);
+            CompactBlockMessages::readRequest,
+            request -> BlockHash.LENGTH + request.indexes().size() * Integer.BYTES);
 
     static final BodyCodec<BlockTransactions> ANSWER = new BodyCodec<>(
             BlockTransactions.class,
@@ -59,11 +59,11 @@ final class CompactBlockMessages {
         return new CompactBlock(header, work, salt, ids, prefilled);
     }
 
-    private static void write(ByteWriter writer, GetBlockTransactions question) {
-        writer.writeFixed(question.block()).writeList(question.indexes(), ByteWriter::writeU31);
+    private static void write(ByteWriter writer, GetBlockTransactions request) {
+        writer.writeFixed(request.block()).writeList(request.indexes(), ByteWriter::writeU31);
     }
 
-    private static GetBlockTransactions readQuestion(ByteReader reader) {
+    private static GetBlockTransactions readRequest(ByteReader reader) {
         BlockHash block = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         List<Integer> indexes = reader.readList(Block.MAX_TRANSACTIONS, Integer.BYTES, ByteReader::readU31);
         requireAscending(indexes.stream().mapToInt(index -> index).toArray(), Block.MAX_TRANSACTIONS);

@@ -19,7 +19,7 @@ public final class EncodedBody {
         this.transactions = transactions;
     }
 
-    /** Whose body this is said to be. */
+    /** The hash of the block that this body claims to belong to. */
     public BlockHash block() {
         return block;
     }

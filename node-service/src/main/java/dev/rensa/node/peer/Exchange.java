@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The role of a message type in a request-response exchange, and its cost for the receiver.
  *
- * @param question the request type that it answers; null for unsolicited messages
+ * @param request the request type that it answers; null for unsolicited messages
  */
-record Exchange(Kind kind, WorkCost cost, @Nullable FrameType question) {
+record Exchange(Kind kind, WorkCost cost, @Nullable FrameType request) {
 
     enum Kind {
         NOTICE,
-        QUESTION,
-        QUESTION_IN_ORDER,
+        REQUEST,
+        REQUEST_IN_ORDER,
         ANSWER
     }
 
@@ -25,17 +25,17 @@ record Exchange(Kind kind, WorkCost cost, @Nullable FrameType question) {
     }
 
     /** Asks for something; the asker turns to another peer if no answer comes in time. */
-    static Exchange question(WorkCost cost) {
-        return new Exchange(Kind.QUESTION, cost, null);
+    static Exchange request(WorkCost cost) {
+        return new Exchange(Kind.REQUEST, cost, null);
     }
 
     /** Asks for something that always gets one answer, in request order. */
-    static Exchange questionInOrder(WorkCost cost) {
-        return new Exchange(Kind.QUESTION_IN_ORDER, cost, null);
+    static Exchange requestInOrder(WorkCost cost) {
+        return new Exchange(Kind.REQUEST_IN_ORDER, cost, null);
     }
 
     /** A response that is allowed only after this request. */
-    static Exchange answerTo(FrameType question) {
-        return new Exchange(Kind.ANSWER, WorkCost.NONE, question);
+    static Exchange answerTo(FrameType request) {
+        return new Exchange(Kind.ANSWER, WorkCost.NONE, request);
     }
 }

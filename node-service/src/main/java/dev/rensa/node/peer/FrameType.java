@@ -6,8 +6,8 @@ import static dev.rensa.node.peer.BodyLimit.listBytes;
 import static dev.rensa.node.peer.Exchange.NOTICE;
 import static dev.rensa.node.peer.Exchange.answerTo;
 import static dev.rensa.node.peer.Exchange.notice;
-import static dev.rensa.node.peer.Exchange.question;
-import static dev.rensa.node.peer.Exchange.questionInOrder;
+import static dev.rensa.node.peer.Exchange.request;
+import static dev.rensa.node.peer.Exchange.requestInOrder;
 import static dev.rensa.node.peer.MessageLimits.BODIES_FILL_BYTES;
 import static dev.rensa.node.peer.MessageLimits.MAX_ADDRESSES;
 import static dev.rensa.node.peer.MessageLimits.MAX_BODIES;
@@ -53,8 +53,7 @@ enum FrameType {
     PEERS(19, LinkMessages.PEERS, list(MAX_ADDRESSES, AddressCodec.MAX_BYTES), NOTICE),
 
     ANNOUNCE_TRANSACTIONS(32, TransactionMessages.ANNOUNCEMENT, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
-    GET_TRANSACTIONS(
-            33, TransactionMessages.QUESTION, list(MAX_TRANSACTIONS, ShortIds.BYTES), question(WorkCost.USUAL)),
+    GET_TRANSACTIONS(33, TransactionMessages.REQUEST, list(MAX_TRANSACTIONS, ShortIds.BYTES), request(WorkCost.USUAL)),
     TRANSACTIONS(
             34, TransactionMessages.ANSWER, list(MAX_TRANSACTIONS, Transaction.MAX_BYTES), answerTo(GET_TRANSACTIONS)),
     TRANSACTIONS_GONE(35, TransactionMessages.GONE, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
@@ -63,11 +62,11 @@ enum FrameType {
     ANNOUNCE_TIP(48, ChainMessages.TIP, bytes(BlockHeader.BYTES + Work.LENGTH), NOTICE),
     /** Up to 2,000 headers are read from disk. */
     GET_HEADERS(
-            49, ChainMessages.HEADERS_QUESTION, list(MAX_LOCATOR, Bytes32.LENGTH), questionInOrder(WorkCost.flat(20))),
+            49, ChainMessages.HEADERS_REQUEST, list(MAX_LOCATOR, Bytes32.LENGTH), requestInOrder(WorkCost.flat(20))),
     HEADERS(50, ChainMessages.HEADERS, list(MAX_HEADERS, BlockHeader.BYTES), answerTo(GET_HEADERS)),
     /** A body is read from disk for each hash of 32 bytes. */
     GET_BODIES(
-            51, ChainMessages.BODIES_QUESTION, list(MAX_BODIES, Bytes32.LENGTH), questionInOrder(new WorkCost(4, 256))),
+            51, ChainMessages.BODIES_REQUEST, list(MAX_BODIES, Bytes32.LENGTH), requestInOrder(new WorkCost(4, 256))),
     /** The limit adds the body count and the data before the last body to the size of the transactions. */
     BODIES(
             52,
@@ -84,9 +83,9 @@ enum FrameType {
     /** A whole block may be read from disk and decoded, however few of its transactions are asked for. */
     GET_BLOCK_TRANSACTIONS(
             54,
-            CompactBlockMessages.QUESTION,
+            CompactBlockMessages.REQUEST,
             ofTransactions(Bytes32.LENGTH + Integer.BYTES, Integer.BYTES),
-            question(WorkCost.byLength(64))),
+            request(WorkCost.byLength(64))),
     BLOCK_TRANSACTIONS(
             55,
             CompactBlockMessages.ANSWER,
@@ -96,7 +95,7 @@ enum FrameType {
             answerTo(GET_BLOCK_TRANSACTIONS)),
 
     /** 2 MiB that lie in memory are sent. */
-    GET_STATE_ROOTS(64, StateMessages.ROOTS_QUESTION, bytes(Bytes32.LENGTH), questionInOrder(WorkCost.flat(32))),
+    GET_STATE_ROOTS(64, StateMessages.ROOTS_REQUEST, bytes(Bytes32.LENGTH), requestInOrder(WorkCost.flat(32))),
     STATE_ROOTS(
             65,
             StateMessages.ROOTS,
@@ -105,9 +104,9 @@ enum FrameType {
     /** 1,024 buckets, or a part of one, are looked up on disk, and 1 MiB of them is sent. */
     GET_STATE_CHUNK(
             66,
-            StateMessages.CHUNK_QUESTION,
+            StateMessages.CHUNK_REQUEST,
             bytes(Bytes32.LENGTH + StateMessages.RANGE_BYTES),
-            questionInOrder(WorkCost.flat(64))),
+            requestInOrder(WorkCost.flat(64))),
     STATE_CHUNK(67, StateMessages.CHUNK, bytes(MAX_CHUNK_BYTES), answerTo(GET_STATE_CHUNK)),
 
     /** A signature is checked for every vote of 169 bytes. */
@@ -126,7 +125,7 @@ enum FrameType {
     private static final Map<FrameType, FrameType> ANSWERS = Arrays.stream(values())
             .filter(FrameType::isAnswer)
             .collect(Collectors.toUnmodifiableMap(
-                    type -> Objects.requireNonNull(type.exchange.question()), Function.identity()));
+                    type -> Objects.requireNonNull(type.exchange.request()), Function.identity()));
 
     private final int number;
     private final @Nullable BodyCodec<?> codec;
@@ -205,13 +204,13 @@ enum FrameType {
     }
 
     /** Whether it asks for something that is made and sent. */
-    boolean isQuestion() {
-        return exchange.kind() == Exchange.Kind.QUESTION || isQuestionInOrder();
+    boolean isRequest() {
+        return exchange.kind() == Exchange.Kind.REQUEST || isRequestInOrder();
     }
 
     /** Whether it asks for something that comes in request order, so that no answer may be missing. */
-    boolean isQuestionInOrder() {
-        return exchange.kind() == Exchange.Kind.QUESTION_IN_ORDER;
+    boolean isRequestInOrder() {
+        return exchange.kind() == Exchange.Kind.REQUEST_IN_ORDER;
     }
 
     /** Whether it is allowed only as a response to a request. */
@@ -251,9 +250,9 @@ enum FrameType {
     }
 
     /** Some bytes, and some more for each transaction that a block may have. */
-    private static BodyLimit ofTransactions(int bytes, int bytesATransaction) {
+    private static BodyLimit ofTransactions(int bytes, int bytesPerTransaction) {
         return new BodyLimit(
-                bytes + Block.MAX_TRANSACTIONS * bytesATransaction,
-                maxBlockBytes -> bytes + maxBlockBytes / Transaction.MIN_BYTES * bytesATransaction);
+                bytes + Block.MAX_TRANSACTIONS * bytesPerTransaction,
+                maxBlockBytes -> bytes + maxBlockBytes / Transaction.MIN_BYTES * bytesPerTransaction);
     }
 }

@@ -22,7 +22,7 @@ final class HandshakeProof {
 
     private HandshakeProof() {}
 
-    /** The signer's proof over the bodies of both greetings and the binding of their TLS session, empty without one. */
+    /** The signer's proof over the bodies of both hellos and the binding of their TLS session, empty without one. */
     static Signature sign(
             NodeIdentity signer, boolean signerDialed, byte[] dialerHello, byte[] listenerHello, byte[] binding) {
         return signer.sign(message(signerDialed, dialerHello, listenerHello, binding));

@@ -64,11 +64,11 @@ final class InboundFrames implements FrameGate {
     private final Context context;
     private final InFlight inFlight;
     private final ReceiveBudget budget;
-    private final PendingRequests questions;
-    private final CloseReason ending;
+    private final PendingRequests requests;
+    private final CloseReason closeReason;
     private final int maxBlockBytes;
-    private final List<ReceiveBudget.Purse> asked;
-    private final List<ReceiveBudget.Purse> unasked;
+    private final List<ReceiveBudget.Quota> asked;
+    private final List<ReceiveBudget.Quota> unasked;
     private final long graceNanos;
     private final Consumer<Incoming> sink;
     private final Consumer<Rejection> misbehaved;
@@ -92,8 +92,8 @@ final class InboundFrames implements FrameGate {
             NetSocket socket,
             Context context,
             ConnectionScope scope,
-            PendingRequests questions,
-            CloseReason ending,
+            PendingRequests requests,
+            CloseReason closeReason,
             Consumer<Incoming> sink,
             Consumer<Rejection> misbehaved) {
         PeerLimits limits = scope.limits();
@@ -101,26 +101,26 @@ final class InboundFrames implements FrameGate {
         this.context = context;
         this.inFlight = new InFlight(limits.inFlightMessages(), limits.inFlightBytes());
         this.budget = scope.receiveBudget();
-        this.questions = questions;
-        this.ending = ending;
+        this.requests = requests;
+        this.closeReason = closeReason;
         this.maxBlockBytes = scope.config().maxBlockBytes();
-        this.asked = purses(scope, ConnectionScope.addressOf(socket).host());
+        this.asked = quotas(scope, ConnectionScope.addressOf(socket).host());
         this.unasked = new ArrayList<>(asked);
-        unasked.add(new ReceiveBudget.Purse(UNASKED, budget.maximumBytes() / SHARED_PART));
+        unasked.add(new ReceiveBudget.Quota(UNASKED, budget.maximumBytes() / SHARED_PART));
         this.graceNanos = limits.silenceMillis() * 1_000_000L / 4;
         this.sink = sink;
         this.misbehaved = misbehaved;
     }
 
     /** Loopback has no address quota, because all local processes share it. */
-    private List<ReceiveBudget.Purse> purses(ConnectionScope scope, String host) {
+    private List<ReceiveBudget.Quota> quotas(ConnectionScope scope, String host) {
         long maximumBytes = scope.limits().receiveBytes();
-        List<ReceiveBudget.Purse> purses = new ArrayList<>();
-        purses.add(new ReceiveBudget.Purse(this, maximumBytes / PEER_PART));
+        List<ReceiveBudget.Quota> quotas = new ArrayList<>();
+        quotas.add(new ReceiveBudget.Quota(this, maximumBytes / PEER_PART));
         if (!AddressGroups.isLoopback(host)) {
-            purses.add(new ReceiveBudget.Purse(host, maximumBytes / SHARED_PART));
+            quotas.add(new ReceiveBudget.Quota(host, maximumBytes / SHARED_PART));
         }
-        return purses;
+        return quotas;
     }
 
     /** From now on other frames than those of the handshake may come. */
@@ -161,7 +161,7 @@ final class InboundFrames implements FrameGate {
 
     @Override
     public boolean begin(FrameType type, int length) {
-        questions.require(type);
+        requests.require(type);
         int limit = type.maximumBytes(maxBlockBytes);
         if (length > limit) {
             throw new MalformedException(
@@ -179,7 +179,7 @@ final class InboundFrames implements FrameGate {
             }
             frameBegunNanos = System.nanoTime();
         }
-        questions.answered(type);
+        requests.answered(type);
         return true;
     }
 
@@ -220,7 +220,7 @@ final class InboundFrames implements FrameGate {
     }
 
     private boolean isOpen() {
-        return open && !ending.hasBegun();
+        return open && !closeReason.hasBegun();
     }
 
     private void pause() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 public interface LinkRule {
 
     /** Allows every node. */
-    LinkRule ANYBODY = _ -> Optional.empty();
+    LinkRule ALLOW_ALL = _ -> Optional.empty();
 
     /**
      * The reason why a link to that node is forbidden in both directions; empty if it is allowed. It must be fast and

@@ -130,9 +130,9 @@ final class LinkTable {
     /**
      * Makes a proven connection a link, or says why not.
      *
-     * @param beforeTold runs if it was admitted, before the writer is notified; it sends the listener's first message
+     * @param beforeNotifying runs if it was admitted, before the writer is notified; it sends the listener's first message
      */
-    synchronized Optional<Rejection> admit(PeerConnection link, Runnable beforeTold) {
+    synchronized Optional<Rejection> admit(PeerConnection link, Runnable beforeNotifying) {
         NodeKey key = link.key();
         if (closed) {
             return Optional.of(new Rejection(RejectionReason.SHUTTING_DOWN, "this node is shutting down"));
@@ -156,7 +156,7 @@ final class LinkTable {
             dismiss(present, alreadyConnected(key));
         }
         links.put(key, link);
-        beforeTold.run();
+        beforeNotifying.run();
         tell(() -> events.connected(link));
         return Optional.empty();
     }

@@ -22,7 +22,7 @@ public sealed interface Message {
      */
     default boolean mayVanish() {
         FrameType type = FrameType.of(this);
-        return type.isQuestion() && !type.isQuestionInOrder();
+        return type.isRequest() && !type.isRequestInOrder();
     }
 
     /** Asks for a {@link Pong} with the same token. */

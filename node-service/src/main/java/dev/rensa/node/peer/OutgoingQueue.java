@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class OutgoingQueue {
 
-    /** Frames up to this length are taken although the shared budget is used up: greetings, pings, goodbyes, tips. */
+    /** Frames up to this length are taken although the shared budget is used up: hellos, pings, goodbyes, tips. */
     private static final int SHORT_BYTES = 4_096;
 
     /** Longer frames are written in pieces of this length, so that the progress of a slow peer is visible. */

@@ -36,9 +36,9 @@ final class PeerConnection implements PeerLink {
     private final boolean dialed;
     private final PeerAddress remoteAddress;
     private final Handshake handshake;
-    private final InboundFrames inflow;
+    private final InboundFrames inboundFrames;
     private final OutgoingQueue outgoing;
-    private final PendingRequests questions = new PendingRequests();
+    private final PendingRequests requests = new PendingRequests();
     private final WorkGate gate;
     private final SerialQueue decoding;
     private final Heartbeat heartbeat;
@@ -49,10 +49,10 @@ final class PeerConnection implements PeerLink {
     private long handshakeTimer = -1;
     private long livenessTimer = -1;
 
-    private final CloseReason ending = new CloseReason();
+    private final CloseReason closeReason = new CloseReason();
 
     /** Set when messages in flight must no longer be delivered. */
-    private volatile boolean deaf;
+    private volatile boolean deliveryEnded;
 
     private volatile long bytesIn;
     private volatile @Nullable PeerInfo info;
@@ -70,7 +70,8 @@ final class PeerConnection implements PeerLink {
         PeerLimits limits = scope.limits();
         this.decoding = new SerialQueue(scope.decoders());
         this.outgoing = new OutgoingQueue(socket, limits.writeQueueBytes(), scope.sendBudget(), scope.traffic());
-        this.inflow = new InboundFrames(socket, context, scope, questions, ending, this::receive, this::misbehaved);
+        this.inboundFrames =
+                new InboundFrames(socket, context, scope, requests, closeReason, this::receive, this::misbehaved);
         this.gate = new WorkGate(
                 limits.workPerSecond(),
                 outgoing::hasRoom,
@@ -114,7 +115,7 @@ final class PeerConnection implements PeerLink {
     }
 
     boolean isClosing() {
-        return ending.hasBegun();
+        return closeReason.hasBegun();
     }
 
     long ageMillis() {
@@ -143,14 +144,14 @@ final class PeerConnection implements PeerLink {
 
     @Override
     public boolean send(Message message) {
-        if (ending.hasBegun()) {
+        if (closeReason.hasBegun()) {
             return false;
         }
         byte[] frame = Frames.of(message);
-        questions.asked(message);
+        requests.asked(message);
         boolean queued = FrameType.of(message).isAnswer() ? outgoing.offerAnswer(frame) : outgoing.offer(frame);
         if (!queued) {
-            questions.withdrawn(message);
+            requests.withdrawn(message);
         }
         return queued;
     }
@@ -167,7 +168,7 @@ final class PeerConnection implements PeerLink {
 
     @Override
     public boolean isPaused() {
-        return inflow.isPaused();
+        return inboundFrames.isPaused();
     }
 
     @Override
@@ -177,7 +178,7 @@ final class PeerConnection implements PeerLink {
 
     @Override
     public void disconnect(Rejection rejection) {
-        deaf = true;
+        deliveryEnded = true;
         close(rejection);
     }
 
@@ -192,14 +193,14 @@ final class PeerConnection implements PeerLink {
 
     /** From now on nothing is received; called on the writer thread, with the news that this link is gone. */
     void endDelivery() {
-        deaf = true;
+        deliveryEnded = true;
     }
 
     private void onBytes(Buffer buffer) {
         heartbeat.heard();
         countIn(buffer.length());
-        if (!ending.hasBegun()) {
-            inflow.append(buffer.getBytes());
+        if (!closeReason.hasBegun()) {
+            inboundFrames.append(buffer.getBytes());
         }
     }
 
@@ -211,7 +212,7 @@ final class PeerConnection implements PeerLink {
 
     private void receive(InboundFrames.Incoming frame) {
         scope.traffic().received(frame.type(), frame.payload().length);
-        if (ending.hasBegun()) {
+        if (closeReason.hasBegun()) {
             frame.done();
         } else if (info == null) {
             frame.done();
@@ -235,7 +236,7 @@ final class PeerConnection implements PeerLink {
 
     private void receiveInHandshake(FrameType type, byte[] payload) {
         if (type == FrameType.GOODBYE) {
-            closeSilently(ending.farewell(MessageCodec.decode(payload)));
+            closeSilently(closeReason.farewell(MessageCodec.decode(payload)));
             return;
         }
         Handshake.Step step = handshake.receive(payload);
@@ -261,7 +262,7 @@ final class PeerConnection implements PeerLink {
             close(refusal.get());
             return;
         }
-        inflow.endHandshake();
+        inboundFrames.endHandshake();
         scope.vertx().cancelTimer(handshakeTimer);
         livenessTimer = scope.vertx().setPeriodic(Heartbeat.checkMillis(scope.limits()), _ -> checkLiveness());
         checkLiveness();
@@ -270,7 +271,7 @@ final class PeerConnection implements PeerLink {
 
     /** Runs on a decoder's thread, one frame of this connection after another. */
     private void decode(InboundFrames.Incoming frame) {
-        if (deaf) {
+        if (deliveryEnded) {
             frame.done();
             return;
         }
@@ -278,22 +279,22 @@ final class PeerConnection implements PeerLink {
             Message message = MessageCodec.decode(frame.payload());
             if (frame.type() == FrameType.GOODBYE) {
                 frame.done();
-                Rejection said = ending.farewell(message);
+                Rejection said = closeReason.farewell(message);
                 context.runOnContext(_ -> closeSilently(said));
             } else {
-                questions.received(message);
+                requests.received(message);
                 WorkGate.Work work = new WorkGate.Work(
                         frame.type().cost().of(frame.payload().length),
                         () -> scope.links().tell(() -> deliver(message, frame::done)),
                         frame::done);
-                if (frame.type().isQuestion()) {
+                if (frame.type().isRequest()) {
                     gate.ask(work);
                 } else {
                     gate.tell(work);
                 }
             }
         } catch (MalformedException e) {
-            deaf = true;
+            deliveryEnded = true;
             frame.done();
             context.runOnContext(_ -> misbehaved(e.rejection()));
         }
@@ -302,7 +303,7 @@ final class PeerConnection implements PeerLink {
     /** Runs on the writer thread. */
     private void deliver(Message message, Runnable done) {
         try {
-            if (!deaf) {
+            if (!deliveryEnded) {
                 scope.events().received(this, message);
             }
         } finally {
@@ -314,7 +315,7 @@ final class PeerConnection implements PeerLink {
         long now = System.nanoTime();
         long stalled = outgoing.stalledNanos(now);
         boolean tooSlow = pace.isTooSlow(now, outgoing.isCrowded(), outgoing.sentBytes(), outgoing.queuedBytes());
-        if (inflow.isPaused()) {
+        if (inboundFrames.isPaused()) {
             heartbeat.heard();
         }
         if (heartbeat.isSilent()) {
@@ -323,7 +324,7 @@ final class PeerConnection implements PeerLink {
             timeOut("read nothing for " + scope.limits().silenceMillis() + " ms");
         } else if (tooSlow) {
             timeOut("reads too slowly while other peers wait for responses");
-        } else if (inflow.isOverdue(now)) {
+        } else if (inboundFrames.isOverdue(now)) {
             timeOut("sends a large message too slowly");
         } else {
             heartbeat.due().ifPresent(ping -> outgoing.offer(Frames.of(ping)));
@@ -359,7 +360,7 @@ final class PeerConnection implements PeerLink {
 
     /** Says goodbye and closes, at once or when the peer has read it. Any thread. */
     private void close(Rejection rejection) {
-        if (ending.begin(rejection)) {
+        if (closeReason.begin(rejection)) {
             byte[] goodbye = Frames.of(new Message.Goodbye(rejection.reason()));
             if (outgoing.offer(goodbye, socket::close)) {
                 scope.vertx().setTimer(GOODBYE_MILLIS, _ -> outgoing.abandon());
@@ -370,24 +371,24 @@ final class PeerConnection implements PeerLink {
     }
 
     private void closeSilently(Rejection rejection) {
-        if (ending.begin(rejection)) {
+        if (closeReason.begin(rejection)) {
             socket.close();
             scope.vertx().setTimer(GOODBYE_MILLIS, _ -> outgoing.abandon());
         }
     }
 
     private void onClosed() {
-        ending.closed();
-        inflow.close();
+        closeReason.closed();
+        inboundFrames.close();
         scope.vertx().cancelTimer(handshakeTimer);
         scope.vertx().cancelTimer(livenessTimer);
-        decide(new DialOutcome.Refused(ending.why(), handshake.provenKey()));
+        decide(new DialOutcome.Refused(closeReason.why(), handshake.provenKey()));
         if (info != null) {
             // Report the disconnect after the messages received before it. Work that still waits for the rate limit is
             // dropped, because it would no longer count against any peer's rate.
             decoding.execute(() -> {
                 gate.close();
-                scope.links().remove(this, ending.why());
+                scope.links().remove(this, closeReason.why());
             });
         }
         ended.complete(null);

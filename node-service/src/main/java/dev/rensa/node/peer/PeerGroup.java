@@ -18,7 +18,7 @@ public final class PeerGroup {
     private PeerGroup() {}
 
     /**
-     * What a node says as {@code network} in greetings and beacons.
+     * The value of {@code network} in hellos and beacons.
      *
      * @param genesis hash of block 0, which is the identifier of a network without a group
      * @param group any text

@@ -19,7 +19,7 @@ public interface PeerLink {
     /** Bytes that wait to be read by the peer. From any thread. */
     long queuedBytes();
 
-    /** Whether it may take an answer, however long, as far as can be told. From any thread. */
+    /** Whether the link can probably accept a response of any length. From any thread. */
     default boolean hasRoomForAnswers() {
         return true;
     }

@@ -72,7 +72,7 @@ public final class PeerTransport implements AutoCloseable {
             InstantSource clock,
             PeerEvents events,
             Executor writer) {
-        this(vertx, config, identity, tip, clock, new HostLookups(), LinkRule.ANYBODY, events, writer);
+        this(vertx, config, identity, tip, clock, new HostLookups(), LinkRule.ALLOW_ALL, events, writer);
     }
 
     /**
@@ -183,7 +183,7 @@ public final class PeerTransport implements AutoCloseable {
         return scope.receiveBudget().waiting();
     }
 
-    /** What went over all links since the start. */
+    /** The traffic of all links since the start. */
     public Traffic traffic() {
         return scope.traffic();
     }
@@ -209,8 +209,8 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Connects and shakes hands. It always completes, and within the handshake timeout and twice the connect timeout,
-     * once for the name; why there is no connection is a value, not an exception.
+     * Connects and performs the handshake. It always completes within the handshake timeout plus two connect timeouts,
+     * one of which is for the name lookup. A failure is returned as a value, not thrown.
      */
     public CompletionStage<DialOutcome> dial(PeerAddress address) {
         Optional<Rejection> refusal = links.judgeDialing();

@@ -31,7 +31,7 @@ public record PeerTransportConfig(
         PeerLimits limits) {
 
     /**
-     * Checks what others would refuse in our greeting.
+     * Rejects values that peers would refuse in this node's hello.
      *
      * @throws IllegalArgumentException with a message that names the value
      */

@@ -18,24 +18,24 @@ final class PendingRequests {
     private int transactionsOwed;
 
     /** To be called before the request is sent. */
-    synchronized void asked(Message question) {
-        if (question instanceof Message.GetTransactions(var ids)) {
+    synchronized void asked(Message request) {
+        if (request instanceof Message.GetTransactions(var ids)) {
             transactionsOwed = Math.min(MAX_TRANSACTIONS_OWED, transactionsOwed + ids.size());
             return;
         }
-        FrameType answer = FrameType.of(question).answer();
+        FrameType answer = FrameType.of(request).answer();
         if (answer != null) {
             owed.merge(answer, 1, Integer::sum);
         }
     }
 
     /** Called if the request could not be sent. */
-    synchronized void withdrawn(Message question) {
-        if (question instanceof Message.GetTransactions(var ids)) {
+    synchronized void withdrawn(Message request) {
+        if (request instanceof Message.GetTransactions(var ids)) {
             transactionsOwed = Math.max(0, transactionsOwed - ids.size());
             return;
         }
-        FrameType answer = FrameType.of(question).answer();
+        FrameType answer = FrameType.of(request).answer();
         if (answer != null) {
             answered(answer);
         }

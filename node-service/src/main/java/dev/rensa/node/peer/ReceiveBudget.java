@@ -31,19 +31,19 @@ final class ReceiveBudget {
      *
      * @param owner whose quota it is; equal owners share one
      */
-    record Purse(Object owner, long maximumBytes) {}
+    record Quota(Object owner, long maximumBytes) {}
 
     /** Room for one frame. */
     final class Share {
         private final int bytes;
-        private final List<Purse> purses;
+        private final List<Quota> quotas;
         private final Runnable whenGranted;
         private boolean granted;
         private boolean released;
 
-        private Share(int bytes, List<Purse> purses, Runnable whenGranted) {
+        private Share(int bytes, List<Quota> quotas, Runnable whenGranted) {
             this.bytes = bytes;
-            this.purses = purses;
+            this.quotas = quotas;
             this.whenGranted = whenGranted;
         }
 
@@ -56,13 +56,13 @@ final class ReceiveBudget {
         /** Whether another frame waits for this memory. The holder must then be fast. */
         boolean isWaitedFor() {
             synchronized (ReceiveBudget.this) {
-                return granted && waiting.stream().anyMatch(other -> pursesHold(other) || other.lacks(purses));
+                return granted && waiting.stream().anyMatch(other -> quotasAllow(other) || other.lacks(quotas));
             }
         }
 
         /** Whether one of these quotas has too little left for it. */
-        private boolean lacks(List<Purse> held) {
-            return purses.stream().anyMatch(purse -> held.contains(purse) && !holds(purse, bytes));
+        private boolean lacks(List<Quota> held) {
+            return quotas.stream().anyMatch(quota -> held.contains(quota) && !holds(quota, bytes));
         }
 
         /** Gives it back, or stops waiting for it. Idempotent. */
@@ -94,9 +94,9 @@ final class ReceiveBudget {
     }
 
     /** Asks for room; {@code whenGranted} runs, on any thread, only if it is not granted within this call. */
-    synchronized Share ask(int bytes, List<Purse> purses, Runnable whenGranted) {
-        Share share = new Share(bytes, purses, whenGranted);
-        if (pursesHold(share) && fits(share) && waiting.stream().noneMatch(this::pursesHold)) {
+    synchronized Share ask(int bytes, List<Quota> quotas, Runnable whenGranted) {
+        Share share = new Share(bytes, quotas, whenGranted);
+        if (quotasAllow(share) && fits(share) && waiting.stream().noneMatch(this::quotasAllow)) {
             grant(share);
         } else {
             waiting.add(share);
@@ -117,7 +117,7 @@ final class ReceiveBudget {
         List<Share> granted = new ArrayList<>();
         for (Iterator<Share> inTurn = waiting.iterator(); inTurn.hasNext(); ) {
             Share next = inTurn.next();
-            if (pursesHold(next)) {
+            if (quotasAllow(next)) {
                 if (!fits(next)) {
                     break;
                 }
@@ -133,13 +133,13 @@ final class ReceiveBudget {
         return usedBytes + share.bytes <= maximumBytes;
     }
 
-    private boolean pursesHold(Share share) {
-        return share.purses.stream().allMatch(purse -> holds(purse, share.bytes));
+    private boolean quotasAllow(Share share) {
+        return share.quotas.stream().allMatch(quota -> holds(quota, share.bytes));
     }
 
-    private boolean holds(Purse purse, int bytes) {
-        long used = usedByOwner.getOrDefault(purse.owner(), 0L);
-        return used == 0 || used + bytes <= purse.maximumBytes();
+    private boolean holds(Quota quota, int bytes) {
+        long used = usedByOwner.getOrDefault(quota.owner(), 0L);
+        return used == 0 || used + bytes <= quota.maximumBytes();
     }
 
     private void grant(Share share) {
@@ -149,8 +149,8 @@ final class ReceiveBudget {
 
     private void book(Share share, long bytes) {
         usedBytes += bytes;
-        for (Purse purse : share.purses) {
-            usedByOwner.merge(purse.owner(), bytes, (used, more) -> used + more == 0 ? null : used + more);
+        for (Quota quota : share.quotas) {
+            usedByOwner.merge(quota.owner(), bytes, (used, more) -> used + more == 0 ? null : used + more);
         }
     }
 }

@@ -23,19 +23,19 @@ final class StateMessages {
 
     private static final int MIN_PAGE_BYTES = Short.BYTES;
 
-    static final BodyCodec<Message.GetStateRoots> ROOTS_QUESTION = new BodyCodec<>(
+    static final BodyCodec<Message.GetStateRoots> ROOTS_REQUEST = new BodyCodec<>(
             Message.GetStateRoots.class,
-            (writer, question) -> writer.writeFixed(question.block()),
+            (writer, request) -> writer.writeFixed(request.block()),
             reader -> new Message.GetStateRoots(reader.readFixed(BlockHash.LENGTH, BlockHash::of)),
             _ -> BlockHash.LENGTH);
 
     static final BodyCodec<Message.StateRoots> ROOTS = new BodyCodec<>(
             Message.StateRoots.class, StateMessages::write, StateMessages::readRoots, StateMessages::size);
 
-    static final BodyCodec<Message.GetStateChunk> CHUNK_QUESTION = new BodyCodec<>(
+    static final BodyCodec<Message.GetStateChunk> CHUNK_REQUEST = new BodyCodec<>(
             Message.GetStateChunk.class,
             StateMessages::write,
-            StateMessages::readQuestion,
+            StateMessages::readRequest,
             _ -> BlockHash.LENGTH + RANGE_BYTES);
 
     static final BodyCodec<Message.StateChunk> CHUNK = new BodyCodec<>(
@@ -65,14 +65,14 @@ final class StateMessages {
         return new Message.StateRoots(block, pages);
     }
 
-    private static void write(ByteWriter writer, Message.GetStateChunk question) {
-        writer.writeFixed(question.block())
-                .writeU16(question.first())
-                .writeU16(question.count())
-                .writeU16(question.part());
+    private static void write(ByteWriter writer, Message.GetStateChunk request) {
+        writer.writeFixed(request.block())
+                .writeU16(request.first())
+                .writeU16(request.count())
+                .writeU16(request.part());
     }
 
-    private static Message.GetStateChunk readQuestion(ByteReader reader) {
+    private static Message.GetStateChunk readRequest(ByteReader reader) {
         BlockHash block = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         int first = reader.readU16();
         int count = reader.readU16();

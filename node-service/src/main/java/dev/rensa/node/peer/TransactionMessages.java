@@ -18,7 +18,7 @@ final class TransactionMessages {
     static final BodyCodec<AnnounceTransactions> ANNOUNCEMENT =
             ofIds(AnnounceTransactions.class, AnnounceTransactions::ids, AnnounceTransactions::new);
 
-    static final BodyCodec<GetTransactions> QUESTION =
+    static final BodyCodec<GetTransactions> REQUEST =
             ofIds(GetTransactions.class, GetTransactions::ids, GetTransactions::new);
 
     static final BodyCodec<TransactionsGone> GONE =

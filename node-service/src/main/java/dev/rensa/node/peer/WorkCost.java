@@ -4,9 +4,9 @@ package dev.rensa.node.peer;
  * The work that an unsolicited frame causes. One unit is about 25 microseconds, the time to look up 256 short ids.
  *
  * @param units for the frame itself
- * @param bytesAUnit bytes of payload that cost one unit more
+ * @param bytesPerUnit bytes of payload that cost one unit more
  */
-record WorkCost(int units, int bytesAUnit) {
+record WorkCost(int units, int bytesPerUnit) {
 
     /** The cost of a response. This node's own requests already limit responses. */
     static final WorkCost NONE = flat(0);
@@ -26,6 +26,6 @@ record WorkCost(int units, int bytesAUnit) {
 
     /** Units for a payload of so many bytes. */
     int of(int length) {
-        return units + length / bytesAUnit;
+        return units + length / bytesPerUnit;
     }
 }

@@ -24,7 +24,7 @@ final class WorkGate {
     }
 
     /**
-     * What a peer wants done.
+     * Work that a peer causes.
      *
      * @param units what it costs ({@link WorkCost}); work of no units never waits
      * @param drop runs instead of the task when the connection ends before its turn comes

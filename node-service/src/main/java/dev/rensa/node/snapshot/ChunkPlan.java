@@ -34,8 +34,8 @@ final class ChunkPlan {
      */
     record Range(int first, int count, int part) {
 
-        static Range of(Message.GetStateChunk question) {
-            return new Range(question.first(), question.count(), question.part());
+        static Range of(Message.GetStateChunk request) {
+            return new Range(request.first(), request.count(), request.part());
         }
     }
 
@@ -47,7 +47,7 @@ final class ChunkPlan {
      */
     record Begun(List<Hash> roots, PublicKey last) {}
 
-    /** Begins with what is here. */
+    /** Restarts with the buckets that are already stored. */
     void restart(BitSet here) {
         done.clear();
         done.or(here);
@@ -102,7 +102,7 @@ final class ChunkPlan {
         begun.keySet().removeIf(done::get);
     }
 
-    /** Whether this part of a bucket is the one after those that are here. */
+    /** Whether this part of a bucket follows the stored parts. */
     boolean isNextPart(int bucket, int part) {
         return !done.get(bucket) && partRoots(bucket).size() == part;
     }

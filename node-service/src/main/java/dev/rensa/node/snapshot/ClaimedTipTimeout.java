@@ -14,7 +14,7 @@ final class ClaimedTipTimeout {
     static final long PATIENCE_MILLIS = 60_000;
 
     /** Headers by which the best branch must grow for the waiting to begin again: far more than are mined meanwhile. */
-    static final long BORNE_OUT_HEADERS = 500;
+    static final long PROGRESS_HEADERS = 500;
 
     private final Chain chain;
     private final PeerTips tips;
@@ -39,7 +39,7 @@ final class ClaimedTipTimeout {
         }
         long now = clock.millis();
         long height = chain.bestHeader().height();
-        if (sinceMillis == Long.MAX_VALUE || height - sinceHeight >= BORNE_OUT_HEADERS) {
+        if (sinceMillis == Long.MAX_VALUE || height - sinceHeight >= PROGRESS_HEADERS) {
             sinceMillis = now;
             sinceHeight = height;
         }

@@ -13,10 +13,10 @@ import java.util.Deque;
 final class JoinPeer {
 
     /** Maximum number of requests that are open at a peer: one on its way while the other is answered. */
-    static final int MAX_QUESTIONS = 2;
+    static final int MAX_REQUESTS = 2;
 
     private final PeerLink link;
-    private final Deque<PendingRequest> questions = new ArrayDeque<>();
+    private final Deque<PendingRequest> requests = new ArrayDeque<>();
     private BlockHash lacking = BlockHash.ZERO;
     private long lackingUntilMillis;
 
@@ -28,13 +28,13 @@ final class JoinPeer {
         return link;
     }
 
-    Deque<PendingRequest> questions() {
-        return questions;
+    Deque<PendingRequest> requests() {
+        return requests;
     }
 
     /** Whether it can be asked about this state now. */
     boolean isFree(BlockHash state, long nowMillis) {
-        return questions.size() < MAX_QUESTIONS && mayHave(state, nowMillis) && !isStalled();
+        return requests.size() < MAX_REQUESTS && mayHave(state, nowMillis) && !isStalled();
     }
 
     /** Whether it is not known to lack the state. */
@@ -44,7 +44,7 @@ final class JoinPeer {
 
     /** Whether it has not answered for so long that it is not waited for. */
     boolean isStalled() {
-        PendingRequest oldest = questions.peekFirst();
+        PendingRequest oldest = requests.peekFirst();
         return oldest != null && oldest.isExpired();
     }
 

@@ -50,11 +50,11 @@ final class JoinRequests {
     void disconnected(NodeKey key) {
         JoinPeer peer = peers.remove(key);
         if (peer != null) {
-            peer.questions().forEach(this::release);
+            peer.requests().forEach(this::release);
         }
     }
 
-    boolean haveNobody() {
+    boolean haveNoPeers() {
         return peers.isEmpty();
     }
 
@@ -62,7 +62,7 @@ final class JoinRequests {
      * Whether a peer is known to lack the state, and all others lack it too or are silent. Silent peers thus cause no
      * delay.
      */
-    boolean areVainFor(BlockHash state) {
+    boolean cannotDeliver(BlockHash state) {
         long now = clock.millis();
         return peers.values().stream().anyMatch(peer -> !peer.mayHave(state, now))
                 && peers.values().stream().noneMatch(peer -> peer.mayHave(state, now) && !peer.isStalled());
@@ -76,10 +76,10 @@ final class JoinRequests {
     }
 
     /** Whether a peer has this request and may still answer in time. */
-    boolean include(Message question) {
+    boolean include(Message request) {
         return peers.values().stream()
-                .flatMap(peer -> peer.questions().stream())
-                .anyMatch(open -> !open.isExpired() && open.message().equals(question));
+                .flatMap(peer -> peer.requests().stream())
+                .anyMatch(open -> !open.isExpired() && open.message().equals(request));
     }
 
     /** Asks a peer; false if its link refuses the message. */
@@ -87,18 +87,18 @@ final class JoinRequests {
         if (!peer.link().send(message)) {
             return false;
         }
-        PendingRequest question = new PendingRequest(message, clock.millis());
-        question.expireAfter(timers, TIMEOUT_MILLIS, () -> {
+        PendingRequest request = new PendingRequest(message, clock.millis());
+        request.expireAfter(timers, TIMEOUT_MILLIS, () -> {
             release.accept(message);
             whenReleased.run();
         });
-        peer.questions().add(question);
+        peer.requests().add(request);
         return true;
     }
 
-    private void release(PendingRequest question) {
-        question.cancelTimeout();
-        release.accept(question.message());
+    private void release(PendingRequest request) {
+        request.cancelTimeout();
+        release.accept(request.message());
     }
 
     /** The oldest open request of a peer. */
@@ -106,7 +106,7 @@ final class JoinRequests {
         JoinPeer peer = peers.get(link.key());
         return peer == null
                 ? Optional.empty()
-                : Optional.ofNullable(peer.questions().peekFirst()).map(PendingRequest::message);
+                : Optional.ofNullable(peer.requests().peekFirst()).map(PendingRequest::message);
     }
 
     /** Returns the peer if the response matches its oldest request. An unsolicited response is penalised. */
@@ -115,19 +115,19 @@ final class JoinRequests {
         if (peer == null) {
             return Optional.empty();
         }
-        PendingRequest question = peer.questions().peekFirst();
-        if (question == null || !question.message().equals(expected)) {
+        PendingRequest request = peer.requests().peekFirst();
+        if (request == null || !request.message().equals(expected)) {
             link.penalise(
                     10,
                     new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "the peer sent a state that was not requested"));
             return Optional.empty();
         }
-        peer.questions().remove();
-        question.cancelTimeout();
+        peer.requests().remove();
+        request.cancelTimeout();
         return Optional.of(peer);
     }
 
-    /** It is not asked about this state for a while. */
+    /** Records that the peer lacks this state. It is not asked for it for a while. */
     void lacks(JoinPeer peer, BlockHash state) {
         peer.lacks(state, clock.millis() + LACKING_MILLIS);
     }
@@ -141,7 +141,7 @@ final class JoinRequests {
     /** To be called every few seconds. */
     void letSilentPeersGo() {
         for (JoinPeer peer : List.copyOf(peers.values())) {
-            PendingRequest oldest = peer.questions().peekFirst();
+            PendingRequest oldest = peer.requests().peekFirst();
             if (oldest != null) {
                 PendingRequest.endIfSilent(peer.link(), oldest.sentMillis(), clock.millis());
             }

@@ -56,7 +56,7 @@ final class JoinTarget {
         return true;
     }
 
-    /** What the committing header says; empty if the block is not on the best branch any more. */
+    /** The state root in the committing header; empty if the block is not on the best branch any more. */
     Optional<Hash> committedRoot() {
         return block.filter(
                         entry -> chain.bestAt(height()).filter(entry::equals).isPresent())

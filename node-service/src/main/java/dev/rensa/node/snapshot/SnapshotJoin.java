@@ -47,10 +47,10 @@ public final class SnapshotJoin {
     private final BackgroundWork work;
     private final PeerTips tips;
     private final ClaimedTipTimeout claims;
-    private final PeerGracePeriod company;
+    private final PeerGracePeriod gracePeriod;
     private final Runnable whenOver;
     private final JoinTarget target;
-    private final JoinRequests questions;
+    private final JoinRequests requests;
     private final ChunkPlan plan = new ChunkPlan();
 
     /** When the present phase began: choosing, or asking for a state. */
@@ -82,11 +82,11 @@ public final class SnapshotJoin {
         this.timers = timers;
         this.work = work;
         this.tips = tips;
-        this.company = new PeerGracePeriod(clock);
+        this.gracePeriod = new PeerGracePeriod(clock);
         this.claims = new ClaimedTipTimeout(chain, tips, clock);
         this.whenOver = whenOver;
         this.target = new JoinTarget(chain);
-        this.questions = new JoinRequests(clock, timers, this::release, this::goOn);
+        this.requests = new JoinRequests(clock, timers, this::release, this::goOn);
         this.beganMillis = clock.millis();
         this.progressMillis = beganMillis;
         this.progress = new SnapshotProgress(State.NONE, chain.baseHeight(), 0);
@@ -111,13 +111,13 @@ public final class SnapshotJoin {
     }
 
     public void connected(PeerLink link) {
-        company.met(link, questions.haveNobody());
-        questions.connected(link);
+        gracePeriod.met(link, requests.haveNoPeers());
+        requests.connected(link);
         goOn();
     }
 
     public void disconnected(NodeKey key) {
-        questions.disconnected(key);
+        requests.disconnected(key);
         goOn();
     }
 
@@ -133,9 +133,9 @@ public final class SnapshotJoin {
 
     /** To be called every few seconds. */
     public void tick() {
-        questions.letSilentPeersGo();
+        requests.letSilentPeersGo();
         claims.isBestHeaderHere();
-        if (questions.haveNobody()) {
+        if (requests.haveNoPeers()) {
             progressMillis = clock.millis();
         }
         boolean asking = progress.state() == State.ROOTS || progress.state() == State.CHUNKS;
@@ -148,7 +148,7 @@ public final class SnapshotJoin {
 
     private void choose() {
         boolean headersHere = claims.isBestHeaderHere();
-        if (headersHere && !questions.haveNobody() && chain.mayImport() && target.choose()) {
+        if (headersHere && !requests.haveNoPeers() && chain.mayImport() && target.choose()) {
             beganMillis = clock.millis();
             enter(State.ROOTS);
             askForRoots();
@@ -160,7 +160,7 @@ public final class SnapshotJoin {
     /** Switches to a newer state when no peer has this one any more, or it left the best branch. */
     private boolean moveOn() {
         boolean useless =
-                questions.areVainFor(target.hash()) || target.committedRoot().isEmpty();
+                requests.cannotDeliver(target.hash()) || target.committedRoot().isEmpty();
         if (!useless || !target.choose()) {
             return false;
         }
@@ -175,10 +175,10 @@ public final class SnapshotJoin {
             giveUp();
             return;
         }
-        Message question = new Message.GetStateRoots(target.hash());
-        boolean asked = questions.include(question);
-        for (JoinPeer peer : questions.free(target.hash())) {
-            asked = asked || questions.ask(peer, question);
+        Message request = new Message.GetStateRoots(target.hash());
+        boolean asked = requests.include(request);
+        for (JoinPeer peer : requests.free(target.hash())) {
+            asked = asked || requests.ask(peer, request);
         }
     }
 
@@ -197,7 +197,7 @@ public final class SnapshotJoin {
         boolean asked = true;
         while (asked) {
             asked = false;
-            for (JoinPeer peer : questions.free(target.hash())) {
+            for (JoinPeer peer : requests.free(target.hash())) {
                 asked |= askForChunk(peer);
             }
         }
@@ -210,7 +210,7 @@ public final class SnapshotJoin {
         }
         ChunkPlan.Range next = range.get();
         boolean asked =
-                questions.ask(peer, new Message.GetStateChunk(target.hash(), next.first(), next.count(), next.part()));
+                requests.ask(peer, new Message.GetStateChunk(target.hash(), next.first(), next.count(), next.part()));
         if (asked) {
             plan.asked(next);
         }
@@ -222,27 +222,24 @@ public final class SnapshotJoin {
      * the easiest target take only seconds.
      */
     private boolean mayInstall() {
-        return target.committedRoot().isPresent() && claims.isBestHeaderHere() && company.isComplete();
+        return target.committedRoot().isPresent() && claims.isBestHeaderHere() && gracePeriod.isComplete();
     }
 
     /** Allows the requested data to be requested from another peer, unless a newer request already covers it. */
-    private void release(Message question) {
-        if (question instanceof Message.GetStateChunk chunk
-                && target.is(chunk.block())
-                && !questions.include(question)) {
+    private void release(Message request) {
+        if (request instanceof Message.GetStateChunk chunk && target.is(chunk.block()) && !requests.include(request)) {
             plan.release(ChunkPlan.Range.of(chunk));
         }
     }
 
     public void received(PeerLink link, Message.StateRoots answer) {
-        questions
-                .answered(link, new Message.GetStateRoots(answer.block()))
+        requests.answered(link, new Message.GetStateRoots(answer.block()))
                 .ifPresent(peer -> rootsReceived(peer, answer));
     }
 
     private void rootsReceived(JoinPeer peer, Message.StateRoots answer) {
         if (answer.pages().isEmpty()) {
-            questions.lacks(peer, answer.block());
+            requests.lacks(peer, answer.block());
             goOn();
             return;
         }
@@ -268,13 +265,12 @@ public final class SnapshotJoin {
     }
 
     public void received(PeerLink link, Message.StateChunk answer) {
-        Message.GetStateChunk asked = questions
-                .oldest(link)
-                .filter(question -> question instanceof Message.GetStateChunk)
+        Message.GetStateChunk asked = requests.oldest(link)
+                .filter(request -> request instanceof Message.GetStateChunk)
                 .map(Message.GetStateChunk.class::cast)
                 .filter(open -> open.block().equals(answer.block()) && open.first() == answer.first())
                 .orElseGet(() -> new Message.GetStateChunk(answer.block(), answer.first(), 1, answer.part()));
-        questions.answered(link, asked).ifPresent(peer -> chunkReceived(peer, answer, asked));
+        requests.answered(link, asked).ifPresent(peer -> chunkReceived(peer, answer, asked));
     }
 
     private void chunkReceived(JoinPeer peer, Message.StateChunk answer, Message.GetStateChunk asked) {
@@ -283,10 +279,10 @@ public final class SnapshotJoin {
         }
         if (answer.buckets().isEmpty()) {
             release(asked);
-            questions.lacks(peer, answer.block());
+            requests.lacks(peer, answer.block());
         } else if (answer.buckets().size() > asked.count() || answer.part() != asked.part()) {
             release(asked);
-            questions.blame(peer, answer.block(), "the peer sent buckets that were not requested");
+            requests.blame(peer, answer.block(), "the peer sent buckets that were not requested");
         } else if (!isWanted(answer)) {
             release(asked);
         } else {
@@ -330,9 +326,9 @@ public final class SnapshotJoin {
      */
     private void refuted(JoinPeer peer, BlockHash block, String what) {
         if (tips.proven(peer.link().key()).filter(target::isCommittedToBelow).isPresent()) {
-            questions.blame(peer, block, what);
+            requests.blame(peer, block, what);
         } else {
-            questions.lacks(peer, block);
+            requests.lacks(peer, block);
         }
     }
 

@@ -11,7 +11,7 @@ public record SnapshotProgress(State state, long baseHeight, int chunksDone) {
     /** The whole state. */
     public static final int CHUNKS_TOTAL = 64;
 
-    /** What is being done. */
+    /** The phase of the join. */
     public enum State {
         /** Nothing: this node applies every block from its base on, or from block 0. */
         NONE,

@@ -28,7 +28,7 @@ public final class SnapshotServer {
     public SnapshotServer(ChainView chain, Timers timers, BackgroundWork work) {
         this.chain = chain;
         this.answers = new AnswersInOrder(
-                timers, work::compute, (link, question, briefly) -> Optional.of(answer(question, briefly)));
+                timers, work::compute, (link, request, briefly) -> Optional.of(answer(request, briefly)));
     }
 
     public void disconnected(NodeKey key) {
@@ -36,14 +36,14 @@ public final class SnapshotServer {
     }
 
     /** Takes a {@link Message.GetStateRoots} or a {@link Message.GetStateChunk}. */
-    public void asked(PeerLink link, Message question) {
-        if (!answers.offer(link, question, _ -> true)) {
+    public void asked(PeerLink link, Message request) {
+        if (!answers.offer(link, request, _ -> true)) {
             AnswersInOrder.refuse(link);
         }
     }
 
-    private Message answer(Message question, boolean briefly) {
-        return switch (question) {
+    private Message answer(Message request, boolean briefly) {
+        return switch (request) {
             case Message.GetStateRoots(BlockHash block) ->
                 new Message.StateRoots(
                         block,
@@ -59,7 +59,7 @@ public final class SnapshotServer {
                                 chunk,
                                 briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.CHUNK_FILL_BYTES))
                         .orElseGet(() -> new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
-            default -> throw new IllegalArgumentException("not a state request: " + question);
+            default -> throw new IllegalArgumentException("not a state request: " + request);
         };
     }
 

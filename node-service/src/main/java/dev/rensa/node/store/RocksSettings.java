@@ -23,7 +23,7 @@ final class RocksSettings implements AutoCloseable {
     /** Writes of all tables together that are in memory until they become files. */
     private static final long MEMTABLE_BYTES = 48L << 20;
 
-    private static final long MEMTABLE_BYTES_A_COLUMN = 16L << 20;
+    private static final long MEMTABLE_BYTES_PER_COLUMN = 16L << 20;
 
     /** The log beyond which quiet tables are written out too, so that opening stays quick. */
     private static final long MAX_LOG_BYTES = 128L << 20;
@@ -80,7 +80,7 @@ final class RocksSettings implements AutoCloseable {
 
     ColumnFamilyOptions column(Column column) {
         ColumnFamilyOptions options = keep(new ColumnFamilyOptions())
-                .setWriteBufferSize(MEMTABLE_BYTES_A_COLUMN)
+                .setWriteBufferSize(MEMTABLE_BYTES_PER_COLUMN)
                 .setCompressionType(compression(column))
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(cache)

@@ -26,7 +26,7 @@ final class StoreFormat {
     /** The step at index 0 leads from format 2 to format 3, and so on. Released steps are never changed or removed. */
     private static final List<FormatStep> STEPS = List.of();
 
-    /** What this version of the node writes. */
+    /** The format that this version of the node writes. */
     static final StoreFormat CURRENT = new StoreFormat(STEPS);
 
     private static final Logger LOG = Logger.getLogger(StoreFormat.class);

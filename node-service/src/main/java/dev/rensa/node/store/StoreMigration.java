@@ -26,13 +26,13 @@ final class StoreMigration {
 
     private StoreMigration() {}
 
-    /** What is done with an open store; the tables by their labels. */
+    /** An action on an open store, with its tables by label. */
     @FunctionalInterface
     private interface Use {
         void run(RocksDB store, Map<String, ColumnFamilyHandle> tables) throws RocksDBException, IOException;
     }
 
-    /** What completes the migration. */
+    /** The final step of a migration. */
     @FunctionalInterface
     interface Completion {
         void run() throws IOException;

@@ -46,50 +46,50 @@ final class BlockServer {
      * their turn and the link takes it. Where too many requests for transactions wait, the block is reported as
      * unavailable.
      */
-    void asked(PeerLink link, Message question) {
-        boolean single = asksForTransactions(question);
-        if (answers.offer(link, question, other -> asksForTransactions(other) == single)) {
+    void asked(PeerLink link, Message request) {
+        boolean single = asksForTransactions(request);
+        if (answers.offer(link, request, other -> asksForTransactions(other) == single)) {
             return;
         }
-        if (question instanceof Message.GetBlockTransactions(BlockHash block, List<Integer> _)) {
+        if (request instanceof Message.GetBlockTransactions(BlockHash block, List<Integer> _)) {
             link.send(new Message.BlockTransactions(block, List.of()));
         } else {
             AnswersInOrder.refuse(link);
         }
     }
 
-    private static boolean asksForTransactions(Message question) {
-        return question instanceof Message.GetBlockTransactions;
+    private static boolean asksForTransactions(Message request) {
+        return request instanceof Message.GetBlockTransactions;
     }
 
     /** Runs off the writer thread: it reads the store and fills a frame. */
-    private Optional<Message> answer(PeerLink link, Message question, boolean briefly) {
-        return switch (question) {
+    private Optional<Message> answer(PeerLink link, Message request, boolean briefly) {
+        return switch (request) {
             case Message.GetHeaders(List<BlockHash> locator) ->
                 Optional.of(new Message.Headers(chain.headersAfter(locator, MessageLimits.MAX_HEADERS)));
             case Message.GetBodies(List<BlockHash> hashes) ->
                 Optional.of(new Message.Bodies(
                         bodies(hashes, briefly ? AnswersInOrder.SHORT_FILL_BYTES : MessageLimits.BODIES_FILL_BYTES)));
             case Message.GetBlockTransactions places -> transactions(link, places);
-            default -> throw new IllegalArgumentException("not a block request: " + question);
+            default -> throw new IllegalArgumentException("not a block request: " + request);
         };
     }
 
     /** Transactions of a block that was connected here recently; none if it was not. */
-    private Optional<Message> transactions(PeerLink link, Message.GetBlockTransactions question) {
-        List<Transaction> transactions = chain.find(question.block())
+    private Optional<Message> transactions(PeerLink link, Message.GetBlockTransactions request) {
+        List<Transaction> transactions = chain.find(request.block())
                 .filter(entry -> entry.state() == BlockState.CONNECTED
                         && entry.header().height() > chain.head().height() - GIVEN_BELOW_HEAD)
-                .flatMap(entry -> chain.block(question.block()))
+                .flatMap(entry -> chain.block(request.block()))
                 .map(Block::transactions)
                 .orElse(List.of());
-        List<Integer> places = transactions.isEmpty() ? List.of() : question.indexes();
+        List<Integer> places = transactions.isEmpty() ? List.of() : request.indexes();
         if (!places.isEmpty() && places.getLast() >= transactions.size()) {
             link.penalise(100, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "transaction index out of range"));
             return Optional.empty();
         }
         List<Transaction> given = places.stream().map(transactions::get).toList();
-        return Optional.of(new Message.BlockTransactions(question.block(), given));
+        return Optional.of(new Message.BlockTransactions(request.block(), given));
     }
 
     private List<EncodedBody> bodies(List<BlockHash> hashes, int fillBytes) {

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  */
 final class BodySync {
 
-    /** How long a peer may take for a request, beside the time for its bytes, before others are asked. */
+    /** How long a peer may take for a request, in addition to the time for its bytes, before others are asked. */
     static final long TIMEOUT_MILLIS = 2_000;
 
     /** Bytes a millisecond that a peer should bring at least: about 8 Mbit/s. */
@@ -52,7 +52,7 @@ final class BodySync {
     /** Pause before a peer is asked again for a body that it did not have or that was wrong. */
     static final long LACKING_MILLIS = 30_000;
 
-    /** What an empty body takes on the wire. */
+    /** The size of an empty body on the wire. */
     private static final long MIN_USUAL_BYTES = 256;
 
     private final Chain chain;
@@ -185,11 +185,11 @@ final class BodySync {
     }
 
     private boolean send(SyncPeer peer, List<BlockHash> hashes, boolean overtaking) {
-        Message.GetBodies question = new Message.GetBodies(hashes);
-        if (!peer.ask(question)) {
+        Message.GetBodies message = new Message.GetBodies(hashes);
+        if (!peer.ask(message)) {
             return false;
         }
-        BodyRequest request = new BodyRequest(question, hashes.size() * usualBytes, clock.millis());
+        BodyRequest request = new BodyRequest(message, hashes.size() * usualBytes, clock.millis());
         long patience = TIMEOUT_MILLIS + worstBytes(hashes.size()) / PATIENT_BYTES_PER_MILLI;
         request.overtaken = overtaking;
         request.expireAfter(timers, patience, () -> timedOut(peer, request));
@@ -276,7 +276,7 @@ final class BodySync {
         peer.noteSpeed(request, bytes, clock.millis() - request.sentMillis());
     }
 
-    /** P-18 of docs/protocol-peers.md: bodies come in request order, each once, and none beside them. */
+    /** P-18 of docs/protocol-peers.md: bodies come in request order, each once, and only if requested. */
     private static boolean isAnswer(List<EncodedBody> bodies, BodyRequest request) {
         Iterator<BlockHash> asked = request.hashes.iterator();
         for (EncodedBody body : bodies) {
@@ -326,7 +326,8 @@ final class BodySync {
             case BlockOutcome.Known _ -> {}
             case BlockOutcome.Rejected(Rejection rejection, var changes) -> refused(peer, block, rejection);
         }
-        // Arrivals ask for more; here it is enough to continue where too much was being checked, or nothing is left.
+        // Each response triggers new requests. Here they are needed only if the checking limit had stopped them, or
+        // nothing is left.
         if (checking.isEmpty() || (wasFull && checkingBytes < MAX_CHECKING_BYTES)) {
             ask();
         }
@@ -344,7 +345,7 @@ final class BodySync {
             peer.doubt();
             peer.link().penalise(100, rejection);
         } else if (rejection.reason().fault() == Fault.SENDER && state.equals(Optional.of(BlockState.INVALID))) {
-            // What was refused may also be another block of the branch, fetched from another peer before.
+            // The rejected block may also be another block of the branch, fetched from another peer before.
             peer.doubt();
             peer.link().penalise(100, rejection);
         }

@@ -6,7 +6,7 @@ import java.util.Deque;
 /** How fast blocks join the chain, over the last seconds. Writer thread only. */
 final class CatchUpSpeed {
 
-    /** What counts as the last seconds. */
+    /** The length of the measuring window. */
     static final long WINDOW_MILLIS = 20_000;
 
     /** Joins within this time are one sample, so that there are few of them. */

@@ -44,7 +44,7 @@ final class FetchWindow {
     private final Chain chain;
     private final InstantSource clock;
 
-    /** What was neither asked for nor is here, by height; two branches may miss a body at the same height. */
+    /** Missing bodies that are not requested yet, by height; two branches may miss a body at the same height. */
     private final NavigableSet<BlockEntry> unasked = new TreeSet<>(
             Comparator.comparingLong((BlockEntry entry) -> entry.header().height())
                     .thenComparing(BlockEntry::hash));
@@ -140,7 +140,7 @@ final class FetchWindow {
                 .sorted(Comparator.comparing(BlockEntry::work).reversed().thenComparing(BlockEntry::hash))
                 .toList();
         for (BlockEntry tip : tips) {
-            List<BlockEntry> missing = missingBehind(tip);
+            List<BlockEntry> missing = missingUpTo(tip);
             if (!missing.isEmpty() && obtainable.test(missing.getFirst())) {
                 otherTip = tip.hash();
                 missing.stream().filter(entry -> !underWay.test(entry.hash())).forEach(unasked::add);
@@ -156,7 +156,7 @@ final class FetchWindow {
                 && (order > 0 || (order == 0 && entry.hash().compareTo(head.hash()) < 0));
     }
 
-    private List<BlockEntry> missingBehind(BlockEntry tip) {
+    private List<BlockEntry> missingUpTo(BlockEntry tip) {
         List<BlockEntry> missing = new ArrayList<>();
         Optional<BlockEntry> next = Optional.of(tip);
         for (int steps = 0; steps < MAX_BRANCH && next.isPresent(); steps++) {

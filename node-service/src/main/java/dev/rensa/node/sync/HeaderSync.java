@@ -87,7 +87,7 @@ final class HeaderSync {
                 .toList();
         for (SyncPeer peer : needed) {
             if (hasPlace(peer, peers) && needsHeaders(peer, peers)) {
-                askAnew(peer, peers);
+                requestAgain(peer, peers);
             }
         }
     }
@@ -264,7 +264,7 @@ final class HeaderSync {
         return request != null && !peer.headersOverdue && request.tip().equals(tip);
     }
 
-    private void askAnew(SyncPeer peer, Collection<SyncPeer> peers) {
+    private void requestAgain(SyncPeer peer, Collection<SyncPeer> peers) {
         peer.headerProof = null;
         ask(peer, Optional.empty(), Optional.empty(), peers);
     }
@@ -305,7 +305,7 @@ final class HeaderSync {
                 .orElse(true);
     }
 
-    /** The answers ended without the tip that was claimed: the peer has moved to one that is here, or it lied. */
+    /** The answers ended without the tip that was claimed: the peer has moved to a known one, or it lied. */
     private void settle(SyncPeer peer, HeaderRequest request, BlockEntry last) {
         BlockEntry best = chain.find(chain.bestHeader().hash()).orElseThrow();
         BlockEntry proven = last.work().compareTo(best.work()) > 0 ? last : best;

@@ -36,7 +36,7 @@ final class SyncPeer {
     static final long MAX_BATCH_BYTES = 2 << 20;
 
     /** A faster response doubles the next request to the peer. One that is four times slower halves it. */
-    static final long BRISK_MILLIS = 250;
+    static final long FAST_MILLIS = 250;
 
     /** Maximum number of requests for bodies that are open at a peer: one on its way while the other is answered. */
     static final int MAX_BODY_REQUESTS = 2;
@@ -63,7 +63,7 @@ final class SyncPeer {
     @Nullable
     HeaderRequest headerRequest;
 
-    /** What its headers have shown so far, while that is too little for them to be stored. */
+    /** The peer's header branch, while it has too little work to be stored. */
     @Nullable
     HeaderProof headerProof;
 
@@ -106,9 +106,9 @@ final class SyncPeer {
         boolean overtaken;
 
         /** Takes the hashes in request order, and what their bodies will probably take. */
-        BodyRequest(Message.GetBodies question, long expectedBytes, long sentMillis) {
-            super(question, sentMillis);
-            this.hashes = new LinkedHashSet<>(question.hashes());
+        BodyRequest(Message.GetBodies message, long expectedBytes, long sentMillis) {
+            super(message, sentMillis);
+            this.hashes = new LinkedHashSet<>(message.hashes());
             this.expectedBytes = expectedBytes;
         }
     }
@@ -167,12 +167,12 @@ final class SyncPeer {
         return new PeerTip(link, height, tip, work);
     }
 
-    /** It announced a tip that is not known here. */
+    /** Records that the peer announced an unknown tip. */
     void claims(BlockHash newTip, long newHeight, Work newWork) {
         moveTo(newTip, newHeight, newWork);
     }
 
-    /** Its tip is in our header tree. */
+    /** Records that the peer's tip is in the header tree. */
     void proves(BlockEntry entry) {
         moveTo(entry.hash(), entry.header().height(), entry.work());
     }
@@ -223,7 +223,7 @@ final class SyncPeer {
         return bytesPerSecond;
     }
 
-    /** It did not answer in time. */
+    /** Called when the peer did not respond in time. */
     void slowDown() {
         batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 2);
         bytesPerSecond /= 2;
@@ -233,9 +233,9 @@ final class SyncPeer {
     void noteSpeed(BodyRequest request, long bytes, long elapsedMillis) {
         long speed = bytes * 1_000 / Math.max(1, elapsedMillis);
         bytesPerSecond = bytesPerSecond == 0 ? speed : (3 * bytesPerSecond + speed) / 4;
-        if (elapsedMillis > 4 * BRISK_MILLIS) {
+        if (elapsedMillis > 4 * FAST_MILLIS) {
             batchBytes = Math.max(MIN_BATCH_BYTES, batchBytes / 2);
-        } else if (elapsedMillis < BRISK_MILLIS && request.expectedBytes >= batchBytes / 2) {
+        } else if (elapsedMillis < FAST_MILLIS && request.expectedBytes >= batchBytes / 2) {
             batchBytes = Math.min(MAX_BATCH_BYTES, batchBytes * 2);
         }
     }
@@ -254,13 +254,13 @@ final class SyncPeer {
     }
 
     /** When it was asked what it has not answered yet; {@link Long#MAX_VALUE} if it owes nothing. */
-    long oldestQuestionMillis() {
+    long oldestRequestMillis() {
         BodyRequest oldest = bodyRequests.peekFirst();
         long bodies = oldest == null ? Long.MAX_VALUE : oldest.sentMillis();
         return headerRequest == null ? bodies : Math.min(bodies, headerRequest.sentMillis());
     }
 
-    boolean ask(Message question) {
-        return link.send(question);
+    boolean ask(Message message) {
+        return link.send(message);
     }
 }

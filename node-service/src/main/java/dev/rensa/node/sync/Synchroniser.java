@@ -107,16 +107,16 @@ public final class Synchroniser {
         }
     }
 
-    public void asked(PeerLink link, Message.GetHeaders question) {
-        server.asked(link, question);
+    public void asked(PeerLink link, Message.GetHeaders request) {
+        server.asked(link, request);
     }
 
-    public void asked(PeerLink link, Message.GetBodies question) {
-        server.asked(link, question);
+    public void asked(PeerLink link, Message.GetBodies request) {
+        server.asked(link, request);
     }
 
-    public void asked(PeerLink link, Message.GetBlockTransactions question) {
-        server.asked(link, question);
+    public void asked(PeerLink link, Message.GetBlockTransactions request) {
+        server.asked(link, request);
     }
 
     /** Blocks joined the canonical chain; {@link #headChanged} follows when the head is where it should be. */
@@ -148,7 +148,7 @@ public final class Synchroniser {
     /** To be called every few seconds. Retries unsent and premature requests, and disconnects silent peers. */
     public void tick() {
         for (SyncPeer peer : List.copyOf(peers.values())) {
-            PendingRequest.endIfSilent(peer.link(), peer.oldestQuestionMillis(), clock.millis());
+            PendingRequest.endIfSilent(peer.link(), peer.oldestRequestMillis(), clock.millis());
         }
         goOn();
     }
@@ -201,8 +201,8 @@ public final class Synchroniser {
     }
 
     /**
-     * What peers claim is shown as the target, but only headers whose work was checked make this node unready.
-     * Otherwise any peer could stop its mining with a false claim.
+     * The height that peers claim is shown as the target, but only headers whose work was checked make this node
+     * unready. Otherwise any peer could stop its mining with a false claim.
      */
     private SyncProgress measure() {
         ChainHead head = chain.head();

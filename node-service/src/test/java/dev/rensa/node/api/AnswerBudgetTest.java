@@ -57,7 +57,7 @@ class AnswerBudgetTest {
     }
 
     @Test
-    void shouldCutWhoTakesNothingWhileOthersWait() throws IOException {
+    void shouldDisconnectAClientThatReadsNothingWhileOthersWait() throws IOException {
         List<Socket> idle = new ArrayList<>();
         for (int number = 0; number < AT_ONCE; number++) {
             idle.add(ask("/chain/raw"));
@@ -74,7 +74,7 @@ class AnswerBudgetTest {
     }
 
     @Test
-    void shouldLetWhoTakesAllBeAnsweredAgainAndAgain() throws IOException {
+    void shouldKeepServingAClientThatReadsEverything() throws IOException {
         for (int turn = 0; turn < 3 * AT_ONCE; turn++) {
             Socket reader = ask("/chain/raw");
             assertThat(statusOf(reader)).isEqualTo("HTTP/1.1 200");
@@ -84,7 +84,7 @@ class AnswerBudgetTest {
     }
 
     @Test
-    void shouldForgetWhoHangsUp() throws IOException {
+    void shouldForgetAClientThatDisconnects() throws IOException {
         for (int turn = 0; turn < 3 * AT_ONCE; turn++) {
             Socket leaving = ask("/chain/raw");
             assertThat(statusOf(leaving)).isEqualTo("HTTP/1.1 200");

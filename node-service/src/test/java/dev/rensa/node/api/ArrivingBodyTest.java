@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The memory use and the minimum speed of request bodies. */
 class ArrivingBodyTest {
     private static final int MIB = 1 << 20;
-    private static final long LOOK_MILLIS = 500;
+    private static final long CHECK_MILLIS = 500;
 
     private final BodyMemory memory = new BodyMemory(32 * MIB);
     private long nowMillis = 1_000_000;
@@ -60,9 +60,9 @@ class ArrivingBodyTest {
         int looks = 0;
         boolean left = false;
         for (; looks < 20 && !left; looks++) {
-            refuseSomebody();
+            refuseAnotherClient();
             body.arrived(1_000);
-            nowMillis += LOOK_MILLIS;
+            nowMillis += CHECK_MILLIS;
             left = body.isTooSlow();
         }
 
@@ -77,16 +77,16 @@ class ArrivingBodyTest {
         body.arrived(20 * MIB);
 
         for (int look = 0; look < 80; look++) {
-            refuseSomebody();
-            assertThat(body.arrived(BodyMemory.MIN_BYTES_PER_SECOND * LOOK_MILLIS / 1_000))
+            refuseAnotherClient();
+            assertThat(body.arrived(BodyMemory.MIN_BYTES_PER_SECOND * CHECK_MILLIS / 1_000))
                     .isTrue();
-            nowMillis += LOOK_MILLIS;
+            nowMillis += CHECK_MILLIS;
             assertThat(body.isTooSlow()).isFalse();
         }
     }
 
     @Test
-    void shouldNotBlameABodyThatNobodyReadsYet() {
+    void shouldNotTimeOutABodyBeforeReadingStarts() {
         ArrivingBody body = body(null);
 
         assertThat(restsAtMostMillis(body, 50_000, true)).isEqualTo(50_000);
@@ -105,19 +105,19 @@ class ArrivingBodyTest {
 
     /** How long nothing of it comes until it is too slow. */
     private long restsAtMostMillis(ArrivingBody body, long mostMillis, boolean crowded) {
-        for (long rested = 0; rested < mostMillis; rested += LOOK_MILLIS) {
+        for (long rested = 0; rested < mostMillis; rested += CHECK_MILLIS) {
             if (crowded) {
-                refuseSomebody();
+                refuseAnotherClient();
             }
-            nowMillis += LOOK_MILLIS;
+            nowMillis += CHECK_MILLIS;
             if (body.isTooSlow()) {
-                return rested + LOOK_MILLIS;
+                return rested + CHECK_MILLIS;
             }
         }
         return mostMillis;
     }
 
-    private void refuseSomebody() {
+    private void refuseAnotherClient() {
         assertThat(memory.hasRoom("10.0.0.9", 33 * MIB, nowMillis)).isFalse();
     }
 

@@ -149,7 +149,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldRefuseASignatureOfSomebodyElse() {
+    void shouldRefuseASignatureOfAnotherKey() {
         Map<String, Object> fields = valid();
         fields.put("amount", 2);
 
@@ -311,7 +311,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldReadABatchUpToWhatDoesNotTellWhereItEnds() {
+    void shouldReadABatchUpToATransactionOfUnknownLength() {
         Transaction good = TestNetwork.transfer(27, 0, 1, 10);
 
         submitPacked(good.toBytes(), new byte[10])
@@ -434,7 +434,7 @@ class BadInputTest {
 
     @ParameterizedTest
     @CsvSource({"X-Forwarded-For, 192.0.2.1", "Forwarded, for=192.0.2.1", "Via, 1.1 proxy", "X-Envoy-Attempt-Count, 1"})
-    void shouldObeyNobodyThroughAProxyOnItsMachine(String header, String value) {
+    void shouldRefuseAdminCallsThroughALocalProxy(String header, String value) {
         for (String path : List.of("/mine", "/mining/stop")) {
             expectProblem(
                     given().header(header, value)
@@ -447,7 +447,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldSayThatTheMinerWorksByHandAlone() {
+    void shouldSayThatTheMinerIsManual() {
         expectProblem(given().post("/mining/start").then(), 409, "not-mining-mode");
     }
 

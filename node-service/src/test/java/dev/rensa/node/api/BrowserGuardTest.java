@@ -35,7 +35,7 @@ class BrowserGuardTest {
     /** A forwarded port, a probe, a client of HTTP/1.0: none of them is a page that owns its name. */
     @ParameterizedTest
     @CsvSource({"10.0.0.7:8080", "[2001:db8::7]:8080", "192.168.1.5", "''"})
-    void shouldLetReadWhoAsksByAddressOrWithoutAName(String host) {
+    void shouldAllowReadsByIpAddressOrWithoutAHost(String host) {
         assertThat(guard.judgeReading(origin(host, null, true))).isEmpty();
     }
 

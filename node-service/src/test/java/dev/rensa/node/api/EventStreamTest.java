@@ -42,7 +42,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldTellEachEventOnceInOrder() {
+    void shouldSendEachEventOnceInOrder() {
         Client client = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
 
         tell(1, 20);
@@ -53,7 +53,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldGoOnBehindTheLastEventSeen() {
+    void shouldResumeAfterTheLastEventSeen() {
         Client first = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
         tell(1, 3);
         await(() -> first.events().size() == 3);
@@ -69,7 +69,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldTellOfAGapWhatTheBufferDoesNotHoldAnyMore() {
+    void shouldReportAGapForEventsThatLeftTheBuffer() {
         Client first = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
         tell(1, 30);
         await(() -> first.events().size() == 30);
@@ -83,7 +83,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldTellOfAGapWhereATypeWasNotKept() {
+    void shouldReportAGapWhereATypeWasNotKept() {
         Client peers = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
         tell(1, 2);
         await(() -> peers.events().size() == 2);
@@ -95,7 +95,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldKeepNothingThatNobodyWants() {
+    void shouldKeepNoEventsWithoutSubscribers() {
         tell(1, 3);
         Client client = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
         assertThat(stream.wants(EventType.PEER)).isTrue();
@@ -150,7 +150,7 @@ class EventStreamTest {
     }
 
     @Test
-    void shouldTellOfAnEventThatCannotBeMade() {
+    void shouldReportAnEventThatCannotBeMade() {
         Client client = connect(PEERS, Optional.empty(), Long.MAX_VALUE);
 
         stream.publish(EventType.PEER, () -> {

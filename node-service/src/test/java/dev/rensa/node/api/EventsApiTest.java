@@ -38,7 +38,7 @@ class EventsApiTest {
     URL events;
 
     @Test
-    void shouldTellTransactionsAndBlocksAsTheyCome() throws Exception {
+    void shouldStreamTransactionsAndBlocks() throws Exception {
         try (EventClient client = connect("", Optional.empty())) {
             client.awaitId();
             Transaction transfer = TestNetwork.transfer(10, 0, 700, 10);
@@ -55,22 +55,22 @@ class EventsApiTest {
     }
 
     @Test
-    void shouldTellReplacements() throws Exception {
+    void shouldReportReplacements() throws Exception {
         try (EventClient client = connect("?types=transaction", Optional.empty())) {
             client.awaitId();
             Transaction cheap = TestNetwork.transfer(11, 0, 700, 10);
-            Transaction dear = TestNetwork.transfer(11, 0, 700, 20);
+            Transaction expensive = TestNetwork.transfer(11, 0, 700, 20);
             submit(cheap).statusCode(200);
-            submit(dear).statusCode(200);
+            submit(expensive).statusCode(200);
 
             next(client, "transaction", cheap.id().toHex());
             assertThat(next(client, "transaction", cheap.id().toHex()).data())
-                    .contains("\"state\":\"replaced\"", "\"successor\":\"" + dear.id() + "\"");
+                    .contains("\"state\":\"replaced\"", "\"successor\":\"" + expensive.id() + "\"");
         }
     }
 
     @Test
-    void shouldTellOnlyTheTypesAskedFor() throws Exception {
+    void shouldSendOnlyTheRequestedTypes() throws Exception {
         try (EventClient client = connect("?types=block,peer", Optional.empty())) {
             client.awaitId();
             submit(TestNetwork.transfer(12, 0, 700, 10)).statusCode(200);
@@ -85,7 +85,7 @@ class EventsApiTest {
     }
 
     @Test
-    void shouldTellOfAGapWhereItCannotGoOn() throws Exception {
+    void shouldReportAGapWhereItCannotContinue() throws Exception {
         for (String[] idAndReason : new String[][] {{"12345-1", "restarted"}, {"nonsense", "unknown-id"}}) {
             try (EventClient client = connect("", Optional.of(idAndReason[0]))) {
                 Event gap = client.next();

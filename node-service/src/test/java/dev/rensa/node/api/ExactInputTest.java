@@ -123,7 +123,7 @@ class ExactInputTest {
 
     /** Caches and proxies add parameters of their own. */
     @Test
-    void shouldPassOverForeignParametersOfWhatOnlyReads() {
+    void shouldIgnoreUnknownParametersOfReadOnlyCalls() {
         get("/chain?limit=1&_=1767225600000").statusCode(200).body("chain.size()", is(1));
     }
 
@@ -183,7 +183,7 @@ class ExactInputTest {
                 "POST | /events | GET, HEAD, OPTIONS",
                 "POST | /lab/links | DELETE, OPTIONS, PUT"
             })
-    void shouldTellTheMethodsOfAPath(String method, String path, String allowed) {
+    void shouldListTheMethodsOfAPath(String method, String path, String allowed) {
         if (allowed == null) {
             expectProblem(given().request(method, path).then(), 404, "not-found");
             return;
@@ -202,14 +202,14 @@ class ExactInputTest {
                 "/transactions/batch | application/octet-stream, application/x-ndjson",
                 "/mine | application/json"
             })
-    void shouldTellTheMediaTypesThatItReads(String path, String types) {
+    void shouldListTheMediaTypesThatItAccepts(String path, String types) {
         expectProblem(post("text/plain", "x", path), 415, "unsupported-media-type")
                 .header("Accept", equalTo(types))
                 .body("detail", containsString(types));
     }
 
     @Test
-    void shouldTellTheMediaTypesThatItAnswersIn() {
+    void shouldListTheMediaTypesThatItProduces() {
         expectProblem(given().accept("text/html").get("/blocks/0/raw").then(), 406, "not-acceptable")
                 .body("detail", containsString("application/octet-stream"));
     }

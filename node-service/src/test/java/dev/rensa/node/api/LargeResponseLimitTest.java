@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which requests get a ticket for a large response, and which wait. */
 class LargeResponseLimitTest {
-    private final LargeResponseLimit answers = new LargeResponseLimit(2, 2);
+    private final LargeResponseLimit responses = new LargeResponseLimit(2, 2);
     private final List<String> granted = new ArrayList<>();
 
     @Test
@@ -18,7 +18,7 @@ class LargeResponseLimitTest {
         LargeResponseLimit.Ticket third = ask("third");
         LargeResponseLimit.Ticket fourth = ask("fourth");
         assertThat(first.isGranted() && second.isGranted()).isTrue();
-        assertThat(answers.isWaitedFor()).isTrue();
+        assertThat(responses.isWaitedFor()).isTrue();
         assertThat(granted).isEmpty();
 
         second.release();
@@ -28,22 +28,22 @@ class LargeResponseLimitTest {
 
         assertThat(granted).containsExactly("third", "fourth");
         assertThat(third.isGranted() && fourth.isGranted()).isTrue();
-        assertThat(answers.isWaitedFor()).isFalse();
+        assertThat(responses.isWaitedFor()).isFalse();
     }
 
     @Test
     void shouldLetOnlySoManyWait() {
         List.of("first", "second", "third").forEach(this::ask);
         LargeResponseLimit.Ticket fourth = ask("fourth");
-        assertThat(answers.ask(() -> granted.add("fifth"))).isEmpty();
+        assertThat(responses.ask(() -> granted.add("fifth"))).isEmpty();
 
         assertThat(fourth.giveUp()).isTrue();
 
-        assertThat(answers.ask(() -> granted.add("fifth"))).isPresent();
+        assertThat(responses.ask(() -> granted.add("fifth"))).isPresent();
     }
 
     @Test
-    void shouldForgetWhoGaveUp() {
+    void shouldForgetACancelledRequest() {
         LargeResponseLimit.Ticket first = ask("first");
         ask("second");
         LargeResponseLimit.Ticket third = ask("third");
@@ -59,6 +59,6 @@ class LargeResponseLimitTest {
     }
 
     private LargeResponseLimit.Ticket ask(String name) {
-        return answers.ask(() -> granted.add(name)).orElseThrow();
+        return responses.ask(() -> granted.add(name)).orElseThrow();
     }
 }

@@ -100,7 +100,7 @@ class LedgerApiTest {
 
     /** A transaction from one node's response can be submitted to another unchanged. */
     @Test
-    void shouldTakeBackWhatItTellsOfATransaction() {
+    void shouldAcceptItsOwnViewOfATransaction() {
         Transaction transfer = TestNetwork.transfer(41, 0, 700, 10);
         String networkId = HexFormat.of().toHexDigits(transfer.networkId());
         submit(transfer).statusCode(200);
@@ -228,7 +228,7 @@ class LedgerApiTest {
     }
 
     @Test
-    void shouldTellOfItsClock() {
+    void shouldReportItsClock() {
         get("/status")
                 .body("clock.state", equalTo("unknown"))
                 .body("clock.peers", is(0))
@@ -238,7 +238,7 @@ class LedgerApiTest {
     }
 
     @Test
-    void shouldTellWhatItIs() {
+    void shouldDescribeItself() {
         get("/status")
                 .statusCode(200)
                 .body("name", equalTo("test-node"))

@@ -57,17 +57,17 @@ class MempoolApiTest {
     @Test
     void shouldListByArrival() {
         Transaction cheap = TestNetwork.transfer(31, 0, 1, 10);
-        Transaction dear = TestNetwork.transfer(31, 1, 1, 5_000);
+        Transaction expensive = TestNetwork.transfer(31, 1, 1, 5_000);
         submit(cheap).statusCode(200);
-        submit(dear).statusCode(200);
+        submit(expensive).statusCode(200);
 
         List<String> ids = get("/mempool?order=arrival&limit=1000").extract().path("transactions.id");
 
-        assertThat(ids).containsSubsequence(cheap.id().toHex(), dear.id().toHex());
+        assertThat(ids).containsSubsequence(cheap.id().toHex(), expensive.id().toHex());
     }
 
     @Test
-    void shouldTellItsLimitsAndWhatToPay() {
+    void shouldReportItsLimitsAndFees() {
         get("/mempool/info")
                 .statusCode(200)
                 .body("full", is(false))
@@ -168,17 +168,17 @@ class MempoolApiTest {
     @Test
     void shouldExplainWhatLeftAndWhatWasNeverTaken() {
         Transaction cheap = TestNetwork.transfer(36, 0, 1, 10);
-        Transaction dear = TestNetwork.transfer(36, 0, 1, 20);
+        Transaction expensive = TestNetwork.transfer(36, 0, 1, 20);
         Transaction poor = TestNetwork.transfer(36, 0, 1, 1);
         submit(cheap).statusCode(200);
-        submit(dear).statusCode(200);
+        submit(expensive).statusCode(200);
         expectProblem(submit(poor), 422, "fee-below-minimum");
 
         explain(cheap)
                 .body("state", equalTo("gone"))
                 .body("code", equalTo("replaced"))
-                .body("gone.replacedBy", equalTo(dear.id().toHex()))
-                .body("summary", containsString(dear.id().toHex()));
+                .body("gone.replacedBy", equalTo(expensive.id().toHex()))
+                .body("summary", containsString(expensive.id().toHex()));
         explain(poor).body("state", equalTo("refused")).body("code", equalTo("fee-below-minimum"));
         explain(TestNetwork.transfer(36, 9, 9, 9))
                 .body("state", equalTo("unknown"))

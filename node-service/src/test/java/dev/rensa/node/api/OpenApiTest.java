@@ -71,7 +71,7 @@ class OpenApiTest {
     }
 
     @Test
-    void shouldDescribeWhatEventsTell() {
+    void shouldDescribeTheEvents() {
         JsonNode event = description.at("/paths/~1events/get/responses/200/content/text~1event-stream/schema");
 
         assertThat(event.at("/properties/data/contentSchema/anyOf").findValuesAsText("$ref"))

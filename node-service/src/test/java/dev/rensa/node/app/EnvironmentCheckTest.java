@@ -2,7 +2,7 @@ package dev.rensa.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.app.ConditionLog.Trouble;
+import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.core.ClockReport.State;
 import dev.rensa.node.discovery.Candidate;
@@ -20,21 +20,21 @@ import org.junit.jupiter.api.Test;
 class EnvironmentCheckTest {
 
     private final List<String> lines = new ArrayList<>();
-    private Optional<Trouble> trouble = Optional.empty();
+    private Optional<Condition> trouble = Optional.empty();
     private final ConditionLog log = new ConditionLog(() -> trouble, 1, "over", lines::add, lines::add);
 
     @Test
-    void shouldTellOfATroubleWhenItBeginsAndWhenItIsOver() {
+    void shouldLogAProblemWhenItBeginsAndEnds() {
         look(3);
         assertThat(lines).isEmpty();
 
-        trouble = Optional.of(new Trouble("a", "10 s"));
+        trouble = Optional.of(new Condition("a", "10 s"));
         look(1);
-        trouble = Optional.of(new Trouble("a", "15 s"));
+        trouble = Optional.of(new Condition("a", "15 s"));
         look(3);
         assertThat(lines).containsExactly("10 s");
 
-        trouble = Optional.of(new Trouble("b", "another"));
+        trouble = Optional.of(new Condition("b", "another"));
         look(3);
         trouble = Optional.empty();
         look(3);
@@ -42,10 +42,10 @@ class EnvironmentCheckTest {
     }
 
     @Test
-    void shouldRepeatWhatLasts() {
-        trouble = Optional.of(new Trouble("a", "it lasts"));
+    void shouldRepeatALastingProblem() {
+        trouble = Optional.of(new Condition("a", "it lasts"));
 
-        look(1 + 2 * ConditionLog.REPEAT_LOOKS);
+        look(1 + 2 * ConditionLog.REPEAT_CHECKS);
 
         assertThat(lines).hasSize(3).containsOnly("it lasts");
     }
@@ -73,9 +73,9 @@ class EnvironmentCheckTest {
     }
 
     @Test
-    void shouldWaitWithWhatMayPass() {
+    void shouldDelayAProblemThatMayBeTemporary() {
         ConditionLog patient = new ConditionLog(() -> trouble, 3, "over", lines::add, lines::add);
-        trouble = Optional.of(new Trouble("a", "it lasts"));
+        trouble = Optional.of(new Condition("a", "it lasts"));
         patient.look();
         patient.look();
         assertThat(lines).isEmpty();

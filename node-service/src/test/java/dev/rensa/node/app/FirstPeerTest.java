@@ -22,7 +22,7 @@ class FirstPeerTest {
     private final FirstPeer firstPeer = new FirstPeer(() -> nowMillis, () -> connected, () -> candidates);
 
     @Test
-    void shouldNotHoldUpANodeThatKnowsOfNobody() {
+    void shouldNotDelayANodeThatKnowsNoOthers() {
         assertThat(firstPeer.isAwaited()).as("it has not looked yet").isTrue();
 
         firstPeer.searched();
@@ -31,7 +31,7 @@ class FirstPeerTest {
     }
 
     @Test
-    void shouldWaitForThoseWhoAreKnownAndNotForever() {
+    void shouldWaitALimitedTimeForKnownNodes() {
         candidates = List.of(refused(RejectionReason.UNREACHABLE));
         firstPeer.searched();
 
@@ -63,7 +63,7 @@ class FirstPeerTest {
     /** A node's own address, another network, a cut of the lab: this will be the same in a moment. */
     @ParameterizedTest
     @EnumSource(names = {"SELF_CONNECTION", "WRONG_GENESIS", "NODE_KEY_NOT_ALLOWED", "TLS_FAILED", "CUT_BY_LAB"})
-    void shouldNotWaitForWhomItCannotConnect(RejectionReason reason) {
+    void shouldNotWaitForNodesThatItCannotConnectTo(RejectionReason reason) {
         candidates = List.of(refused(reason));
         firstPeer.searched();
 

@@ -37,7 +37,7 @@ class MempoolFileTest {
     };
 
     @Test
-    void shouldGiveBackWhatWasSaved() {
+    void shouldLoadWhatWasSaved() {
         file(1).save(WAITING);
         assertThat(file(1).load()).isEqualTo(WAITING);
 
@@ -64,7 +64,7 @@ class MempoolFileTest {
     }
 
     @Test
-    void shouldGiveBackWhatStandsBeforeATornEnd() throws IOException {
+    void shouldLoadTheTransactionsBeforeATornEnd() throws IOException {
         file(1).save(WAITING);
         Files.write(path(), new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
 
@@ -112,7 +112,7 @@ class MempoolFileTest {
     }
 
     @Test
-    void shouldSaveAgainWhatWasNotJudgedSinceTheStart() {
+    void shouldSaveUnvalidatedTransactionsAgain() {
         MempoolRestore restore = new MempoolRestore();
         Queue<Runnable> writer = new ArrayDeque<>();
         List<Consumer<List<Admission>>> judges = new ArrayList<>();

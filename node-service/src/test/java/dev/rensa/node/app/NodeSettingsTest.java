@@ -24,7 +24,7 @@ class NodeSettingsTest {
     private static final NodeKey BILL = new NodeKey(TestNetwork.account(2));
 
     @Test
-    void shouldLetEverybodyComeInThePlainWhereNothingIsSet() {
+    void shouldAllowAllPeersWithoutTlsByDefault() {
         PeerTransportConfig config = transport(Map.of());
 
         assertThat(config.allowedKeys()).isEmpty();

@@ -68,7 +68,7 @@ class ParallelSignatureChecksTest {
     }
 
     @Test
-    void shouldNotCheckTwiceWhatHeldAMomentAgo() throws Exception {
+    void shouldSkipRecentlyVerifiedSignatures() throws Exception {
         List<Transaction> transactions = transfers(0, 100);
         List<Long> checked = Collections.synchronizedList(new ArrayList<>());
         boolean[] answer = new boolean[100];

@@ -29,7 +29,7 @@ class SettingNamesTest {
     }
 
     @Test
-    void shouldPassWhatItKnowsAndWhatIsNotItsOwn() {
+    void shouldAcceptKnownAndForeignSettings() {
         assertThat(names.refuseProperties(List.of(
                         "rensa.peer.port",
                         "rensa.discovery.static[3]",

@@ -46,7 +46,7 @@ class SubmissionQueueTest {
     }
 
     @Test
-    void shouldTellOfAFailureAndGoOn() throws Exception {
+    void shouldReportAFailureAndContinue() throws Exception {
         List<Integer> calls = new ArrayList<>();
         SubmissionQueue queue = queue((offered, whenDone) -> {
             calls.add(offered.size());

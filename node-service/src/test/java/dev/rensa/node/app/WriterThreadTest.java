@@ -24,7 +24,7 @@ class WriterThreadTest {
     }
 
     @Test
-    void shouldDoWhatCannotWaitBeforeWhatWaits() throws Exception {
+    void shouldRunPriorityTasksFirst() throws Exception {
         CountDownLatch gate = new CountDownLatch(1);
         List<String> order = new ArrayList<>();
         writer.execute(() -> await(gate));
@@ -40,7 +40,7 @@ class WriterThreadTest {
     }
 
     @Test
-    void shouldWakeForWhatCannotWait() throws Exception {
+    void shouldWakeForAPriorityTask() throws Exception {
         CompletionStage<String> soon = writer.callSoon(() -> "done");
 
         assertThat(soon.toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS))
@@ -48,7 +48,7 @@ class WriterThreadTest {
     }
 
     @Test
-    void shouldEndBehindTheTaskUnderWayHoweverMuchWaits() throws Exception {
+    void shouldStopAfterTheCurrentTaskDespiteAFullQueue() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch gate = new CountDownLatch(1);
         List<String> order = new CopyOnWriteArrayList<>();

@@ -39,7 +39,7 @@ class ChainAuditTest {
     }
 
     @Test
-    void shouldPassWhatALifeWithReorganisationsLeavesBehind() {
+    void shouldAcceptAStoreWithReorganisations() {
         List<String> steps = new ArrayList<>();
 
         audit(storage, (step, done, expected) -> steps.add(step));
@@ -63,7 +63,7 @@ class ChainAuditTest {
 
     /** An import that was prepared up to a higher block, and then undone or installed at a lower one. */
     @Test
-    void shouldPassWhatAnImportThatWasGivenUpLeavesAboveTheHead() {
+    void shouldIgnoreRowsOfAnAbortedImportAboveTheHead() {
         storage.commit(new StorageBatch().put(Column.CANONICAL, Records.height(head.height() + 1), headKey()));
 
         assertThatCode(() -> audit(storage, (step, done, expected) -> {})).doesNotThrowAnyException();

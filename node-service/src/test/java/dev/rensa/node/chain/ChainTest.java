@@ -110,7 +110,7 @@ class ChainTest {
     }
 
     @Test
-    void shouldStandWhereItWasAfterAnotherOpening() {
+    void shouldKeepItsStateAfterReopening() {
         List<Block> blocks = model.mineMany(model.block0(), account(8), 23);
         blocks.forEach(block -> chain.acceptBlock(block, NOW));
 
@@ -123,7 +123,7 @@ class ChainTest {
     }
 
     @Test
-    void shouldTellWhatLiesBehindALocator() {
+    void shouldReturnTheHeadersAfterALocator() {
         List<Block> blocks = model.mineMany(model.block0(), account(8), 40);
         blocks.forEach(block -> chain.acceptBlock(block, NOW));
         Chain other = Chain.open(NETWORK.genesis(), new InMemoryStorage(), 100);

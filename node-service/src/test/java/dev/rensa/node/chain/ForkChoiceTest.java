@@ -131,7 +131,7 @@ class ForkChoiceTest {
     }
 
     @Test
-    void shouldTellALongReorganisationInBoundedSteps() {
+    void shouldReportALongReorganisationInBoundedSteps() {
         Chain chain = open(1_000);
         accept(chain, model.mineMany(model.block0(), account(8), 150));
         List<Block> better = model.mineMany(model.block0(), account(9), 151);
@@ -155,7 +155,7 @@ class ForkChoiceTest {
     }
 
     @Test
-    void shouldStopAtTheBoundOfOneCallAndGoOnAtTheNext() {
+    void shouldStopAtTheBoundOfOneCallAndContinueAtTheNext() {
         Chain chain = open(5_000);
         List<Block> blocks = model.mineMany(model.block0(), account(8), ChangeRecorder.MAX_BLOCKS + 100);
         chain.acceptHeaders(headers(blocks), NOW);

@@ -38,8 +38,8 @@ class ForkPropertyTest {
     }
 
     @Test
-    void shouldTellEveryStepOfTheWay() {
-        long seed = Seed.print("ForkPropertyTest.shouldTellEveryStepOfTheWay");
+    void shouldReportEveryStep() {
+        long seed = Seed.print("ForkPropertyTest.shouldReportEveryStep");
         Random random = new Random(seed);
         for (int i = 0; i < TREES; i++) {
             RandomTree tree = new RandomTree(random.nextLong(), BLOCKS, 100);

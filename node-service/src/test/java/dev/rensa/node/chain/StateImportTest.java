@@ -49,7 +49,7 @@ class StateImportTest {
     }
 
     @Test
-    void shouldBeginABucketAnewThatWasHalfHereAtAKill() {
+    void shouldRestartAPartialBucketAfterACrash() {
         begin().storePart(BUCKET, null, bucket(2, 8), false);
         chain = open();
 
@@ -64,7 +64,7 @@ class StateImportTest {
     }
 
     @Test
-    void shouldPutBackWhatBlock0Gave() {
+    void shouldRestoreTheGenesisAllocations() {
         chain.holdBodies(true);
         StateImport imports = begin();
         imports.store(BUCKET, List.of(bucket(2, 8), bucket()));
@@ -80,7 +80,7 @@ class StateImportTest {
 
     @Test
     void shouldBeAnImportOfWhichNothingIsHereAfterAKillInTheMiddleOfGoingBack() {
-        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_A_BATCH);
+        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_PER_BATCH);
         storage = new InMemoryStorage();
         chain = open();
         begun = StoredState.accounts(storage);
@@ -103,7 +103,7 @@ class StateImportTest {
     @ParameterizedTest
     @CsvSource({"0, false", "0, true", "1, false", "1, true"})
     void shouldGoBackAfterAKillAtEachOfItsWrites(int writes, boolean stored) {
-        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_A_BATCH);
+        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_PER_BATCH);
         storage = new InMemoryStorage();
         FaultyStorage faulty = new FaultyStorage(storage);
         chain = Chain.open(network.genesis(), faulty, 100);

@@ -26,7 +26,7 @@ class StateRootTest {
     private static final String FROZEN_ROOT = "19d7a692996de1e51a5a0835e46166e44601d8a52fb5315b0e11d862c1a16711";
 
     @Test
-    void shouldStayWhatItWasFrozenAt() {
+    void shouldMatchItsFrozenValue() {
         SortedMap<PublicKey, Account> accounts = new TreeMap<>();
         accounts.put(key("00"), new Account(Amount.ofMon(1), 2));
         accounts.put(key("abcd01"), new Account(Amount.ofCoins(3), 0));

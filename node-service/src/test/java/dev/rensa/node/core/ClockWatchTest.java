@@ -13,7 +13,7 @@ class ClockWatchTest {
     private static final long WRONG = 120_000;
 
     @Test
-    void shouldSayNothingWhereNobodyTellsTheTime() {
+    void shouldReportNothingIfNoPeerSendsItsTime() {
         ClockReport report = ClockWatch.judge(List.of(), 0);
 
         assertThat(report.state()).isEqualTo(State.UNKNOWN);
@@ -29,7 +29,7 @@ class ClockWatchTest {
     }
 
     @Test
-    void shouldBlameNobodyWhereVoicesAreEven() {
+    void shouldBlameNoClockOnATie() {
         ClockReport report = ClockWatch.judge(List.of(-WRONG), 0);
 
         assertThat(report.state()).isEqualTo(State.DIFFERS);
@@ -47,7 +47,7 @@ class ClockWatchTest {
     }
 
     @Test
-    void shouldPutUpWithWhatTheProtocolAllows() {
+    void shouldTolerateTheOffsetThatTheProtocolAllows() {
         assertThat(state(15_000, 15_000, 15_000)).isEqualTo(State.AGREES);
         assertThat(state(15_001, 15_001, 15_001)).isEqualTo(State.AHEAD);
     }

@@ -104,7 +104,7 @@ class MeshTest {
 
     /** Behind a router: it dials others, and wants to be known by another host than its connections come from. */
     @Test
-    void shouldTellOthersOfAnAdvertisedHostOnceSomebodyMetTheNodeThere() throws IOException {
+    void shouldShareAnAdvertisedHostOnceItIsVerified() throws IOException {
         Node first = new Node(1, Optional.empty());
         Node behindRouter = new Node(2, Optional.of(first.address()), Optional.of("localhost"));
         PeerAddress advertised = new PeerAddress("localhost", behindRouter.transport.listenPort());
@@ -124,7 +124,7 @@ class MeshTest {
      * All nodes start from one seed. No node dials all others, and the network stays connected when the seed leaves.
      */
     @Test
-    void shouldMakeAMeshOfFiftyWithoutEverybodyDialingEverybody() throws IOException {
+    void shouldConnectFiftyNodesWithoutAFullMesh() throws IOException {
         System.out.println("seed=" + seed);
         Node hub = new Node(1, Optional.empty());
         for (int key = 2; key <= 50; key++) {

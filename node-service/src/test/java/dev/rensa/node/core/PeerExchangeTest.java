@@ -37,7 +37,7 @@ class PeerExchangeTest {
             (address, key) -> address.equals(proved.get(key)));
 
     @Test
-    void shouldTellANewPeerOfOthersAndOthersOfTheNewOne() {
+    void shouldExchangeAddressesWhenAPeerConnects() {
         FakeLink first = connect(1, "10.0.0.1");
         FakeLink second = connect(2, "10.0.0.2");
 
@@ -46,21 +46,21 @@ class PeerExchangeTest {
     }
 
     @Test
-    void shouldTellABoundedNumberInALargeNetwork() {
+    void shouldShareABoundedNumberInALargeNetwork() {
         List<FakeLink> all = new ArrayList<>();
         for (int i = 1; i <= 200; i++) {
             all.add(connect(i, "10.0.0." + i));
         }
         FakeLink last = all.getLast();
 
-        assertThat(last.told).hasSize(PeerExchange.TOLD_TO_NEW).doesNotHaveDuplicates();
+        assertThat(last.told).hasSize(PeerExchange.SENT_TO_NEW).doesNotHaveDuplicates();
         assertThat(all.subList(0, 199))
                 .filteredOn(link -> link.told.contains(new PeerAddress("10.0.0.200", 7400)))
-                .hasSize(PeerExchange.TOLD_AT_ONCE);
+                .hasSize(PeerExchange.SENT_AT_ONCE);
     }
 
     @Test
-    void shouldTellAgainOnASchedule() {
+    void shouldShareAgainOnASchedule() {
         exchange.start();
         FakeLink first = connect(1, "10.0.0.1");
         connect(2, "10.0.0.2");
@@ -82,13 +82,13 @@ class PeerExchangeTest {
             exchange.disconnected(odd.key());
             exchange.disconnected(other.key());
         }
-        FakeLink teller = connect(1, "10.0.0.1");
+        FakeLink sender = connect(1, "10.0.0.1");
         FakeLink neighbour = connect(2, "127.0.0.1");
         List<PeerAddress> addresses = Stream.of("127.0.0.1", "10.0.0.5", "0.0.0.0", "node.example")
                 .map(host -> new PeerAddress(host, 7400))
                 .toList();
 
-        assertThat(exchange.heard(teller, addresses))
+        assertThat(exchange.heard(sender, addresses))
                 .extracting(PeerAddress::host)
                 .containsExactly("10.0.0.5", "node.example");
         assertThat(exchange.heard(neighbour, addresses))
@@ -127,7 +127,7 @@ class PeerExchangeTest {
     }
 
     @Test
-    void shouldTellWhereItDialledANodeUntilItWasMetWhereItWantsToBeKnown() {
+    void shouldShareTheDialledAddressUntilTheAdvertisedOneIsVerified() {
         FakeLink dialled = new FakeLink(2, "10.0.0.2", true, "node.example");
         exchange.connected(dialled);
         assertThat(connect(3, "10.0.0.3").told).containsExactly(new PeerAddress("10.0.0.2", 7400));
@@ -138,25 +138,25 @@ class PeerExchangeTest {
     }
 
     @Test
-    void shouldHearNoMoreOfOneThanItCanHaveToTell() {
-        FakeLink teller = connect(1, "10.0.0.1");
+    void shouldLimitTheAddressesFromOnePeer() {
+        FakeLink sender = connect(1, "10.0.0.1");
         List<PeerAddress> many = IntStream.rangeClosed(1, PeerExchange.HEARD_AT_ONCE)
                 .mapToObj(port -> new PeerAddress("10.0.0.5", port))
                 .toList();
 
-        assertThat(exchange.heard(teller, many)).hasSize(PeerExchange.HEARD_AT_ONCE);
-        assertThat(exchange.heard(teller, many)).isEmpty();
+        assertThat(exchange.heard(sender, many)).hasSize(PeerExchange.HEARD_AT_ONCE);
+        assertThat(exchange.heard(sender, many)).isEmpty();
         for (int i = 0; i < 4; i++) {
             nowMillis += PeerExchange.HEARD_MILLIS / 2;
-            assertThat(exchange.heard(teller, many)).hasSize(i % 2);
+            assertThat(exchange.heard(sender, many)).hasSize(i % 2);
         }
         nowMillis += 3 * PeerExchange.HEARD_MILLIS;
-        assertThat(exchange.heard(teller, many)).hasSize(3);
+        assertThat(exchange.heard(sender, many)).hasSize(3);
         assertThat(exchange.heard(connect(2, "10.0.0.2"), many)).hasSize(PeerExchange.HEARD_AT_ONCE);
     }
 
     @Test
-    void shouldNotTellOfWhoIsGone() {
+    void shouldNotShareDisconnectedPeers() {
         FakeLink first = connect(1, "10.0.0.1");
         exchange.disconnected(first.key());
 

@@ -41,7 +41,7 @@ class WakeUpTest {
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(3, 3);
 
     @Test
-    void shouldGoOnWhereTheRootWasThereBeforeAnybodyListened() {
+    void shouldContinueIfTheRootWasReadyBeforeTheListener() {
         InMemoryStorage storage = new InMemoryStorage();
         ModelChain model = new ModelChain(NETWORK.genesis());
         List<Block> blocks = model.mineMany(model.block0(), account(8), 5);

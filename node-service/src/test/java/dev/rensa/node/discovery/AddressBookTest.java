@@ -58,7 +58,7 @@ class AddressBookTest {
     }
 
     @Test
-    void shouldPassOverWhatItCannotReadAndAFileThatIsNoBook() throws IOException {
+    void shouldSkipWhatItCannotReadAndAFileThatIsNoBook() throws IOException {
         PeerAddress good = new PeerAddress("10.1.2.3", 7_400);
         Path file = directory.resolve(AddressBook.FILE_NAME);
         Files.writeString(file, "rubbish\n" + good + " " + ANNE + " " + nowMillis + "\n10.1.2.4:0 " + ANNE + " 1\n");
@@ -69,7 +69,7 @@ class AddressBookTest {
     }
 
     @Test
-    void shouldKnowWhoWasMetWhereLast() {
+    void shouldKnowTheLastKeyAtEachAddress() {
         AddressBook book = AddressBook.open(directory, clock);
         prove(book, spread(1));
         assertThat(book.isProved(spread(1), ANNE)).isTrue();

@@ -106,7 +106,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldDialWhoDidNotAnswerAtEveryRun() {
+    void shouldRedialSilentAddressesAtEveryRun() {
         Discovery discovery = discovery(source("static", HERE));
 
         runs(discovery, 10);
@@ -115,7 +115,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldAskEverMoreSeldomWhoRefuses() {
+    void shouldBackOffFromNodesThatRefuse() {
         Discovery discovery = discovery(source("static", HERE));
         network = _ -> refused(RejectionReason.WRONG_GENESIS);
         List<Long> attempts = new ArrayList<>();
@@ -239,7 +239,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldGoOnAfterADialThatThrows() {
+    void shouldContinueAfterADialThatThrows() {
         Discovery discovery = discovery(source("static", HERE));
         network = _ -> {
             throw new IllegalStateException("a defect");
@@ -281,7 +281,7 @@ class DiscoveryTest {
 
     /** The operator's addresses stay, however many addresses peers send. */
     @Test
-    void shouldForgetHearsayBeforeWhatTheOperatorNames() {
+    void shouldEvictAddressesFromPeersBeforeConfiguredOnes() {
         PeerAddress[] own = IntStream.range(0, 10)
                 .mapToObj(i -> new PeerAddress("10.0.9." + i, 7400))
                 .toArray(PeerAddress[]::new);
@@ -296,7 +296,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldTakeAllToldNamesForOneNetwork() {
+    void shouldCountAllNamesFromPeersAsOneNetwork() {
         List<PeerAddress> told = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             told.add(new PeerAddress("n" + i + ".example", 7400));
@@ -341,7 +341,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldAskEverMoreSeldomWhereOnlyHearsaySpeaksForAnAddress() {
+    void shouldBackOffFromAnAddressThatOnlyPeersReported() {
         Discovery hearsay = discovery(source("exchange", HERE));
 
         runs(hearsay, 30);
@@ -350,7 +350,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldTakeTheOperatorsWordForAnAddressThatWasHearsayFirst() {
+    void shouldTrustAConfiguredAddressThatAPeerSentFirst() {
         Discovery discovery = discovery(source("exchange", HERE), source("static", HERE));
 
         runs(discovery, 10);
@@ -380,7 +380,7 @@ class DiscoveryTest {
 
     /** False addresses from a peer cost one short connection per run and displace no peer. */
     @Test
-    void shouldFeelForOneNodeARunWhenItHasEnoughPeers() {
+    void shouldProbeOneNodePerRunWhenItHasEnoughPeers() {
         noPlace = Optional.of(new Rejection(RejectionReason.TOO_MANY_PEERS, "enough"));
         network = _ -> refused(RejectionReason.TOO_MANY_PEERS, KEY);
         Discovery discovery = discovery(source("exchange", addresses(1_000)));
@@ -393,7 +393,7 @@ class DiscoveryTest {
 
     /** Ten thousand addresses from peers leave half of the slots to the operator's own five. */
     @Test
-    void shouldDialHearsayInTurnWithWhatTheOperatorNames() {
+    void shouldAlternateBetweenReportedAndConfiguredAddresses() {
         PeerAddress[] own = IntStream.range(0, 5)
                 .mapToObj(i -> new PeerAddress("10.0.9." + i, 7400))
                 .toArray(PeerAddress[]::new);
@@ -426,7 +426,7 @@ class DiscoveryTest {
 
     /** A restarted node finds its former peers despite an eclipse attempt. */
     @Test
-    void shouldRememberOverARestartWhoProvedToBeANode() {
+    void shouldRememberVerifiedNodesAcrossARestart() {
         network = _ -> CompletableFuture.completedFuture(new DialOutcome.Connected(KEY));
         discovery(source("static", HERE)).run();
         dialled.clear();

@@ -22,49 +22,49 @@ class ExchangeSourceTest {
     private final ExchangeSource source = new ExchangeSource(() -> Instant.ofEpochMilli(nowMillis), OWN::equals);
 
     @Test
-    void shouldKeepTheNewestOfOneTeller() {
-        PeerInfo teller = teller(1, "9.1.0.1");
-        List<PeerAddress> told = addresses(10, ExchangeSource.MAX_PER_TELLER + 6);
+    void shouldKeepTheNewestOfOneSender() {
+        PeerInfo sender = sender(1, "9.1.0.1");
+        List<PeerAddress> told = addresses(10, ExchangeSource.MAX_PER_SENDER + 6);
 
-        source.learned(teller, told);
+        source.learned(sender, told);
 
         assertThat(found()).containsExactlyInAnyOrderElementsOf(told.subList(6, told.size()));
     }
 
     /** Keys cost nothing: as many as one likes from one network take no place from those of others. */
     @Test
-    void shouldKeepWhatOtherNetworksToldHoweverManyKeysOneNetworkHas() {
+    void shouldKeepAddressesFromOtherNetworksWhenOneHasManyKeys() {
         List<PeerAddress> honest = addresses(1, 40);
-        source.learned(teller(1, "9.1.0.1"), honest);
+        source.learned(sender(1, "9.1.0.1"), honest);
 
         for (int key = 2; key < 102; key++) {
-            source.learned(teller(key, "9.2.0." + key), addresses(key, ExchangeSource.MAX_PER_TELLER));
+            source.learned(sender(key, "9.2.0." + key), addresses(key, ExchangeSource.MAX_PER_SENDER));
         }
 
         assertThat(found()).hasSize(ExchangeSource.MAX_ADDRESSES).containsAll(honest);
     }
 
     @Test
-    void shouldLeaveAnAddressToWhoToldOfItFirst() {
+    void shouldAttributeAnAddressToItsFirstSender() {
         List<PeerAddress> honest = addresses(1, 10);
-        PeerInfo parrot = teller(2, "9.2.0.1");
-        source.learned(teller(1, "9.1.0.1"), honest);
+        PeerInfo parrot = sender(2, "9.2.0.1");
+        source.learned(sender(1, "9.1.0.1"), honest);
 
         source.learned(parrot, honest);
-        source.learned(parrot, addresses(3, ExchangeSource.MAX_PER_TELLER));
+        source.learned(parrot, addresses(3, ExchangeSource.MAX_PER_SENDER));
 
-        assertThat(found()).hasSize(10 + ExchangeSource.MAX_PER_TELLER).containsAll(honest);
+        assertThat(found()).hasSize(10 + ExchangeSource.MAX_PER_SENDER).containsAll(honest);
     }
 
     @Test
-    void shouldForgetWhatIsNotToldAgainAndLeaveItselfOut() {
-        PeerInfo teller = teller(1, "9.1.0.1");
-        source.learned(teller, addresses(1, 2));
-        source.learned(teller, List.of(OWN));
+    void shouldExpireAddressesAndIgnoreItsOwn() {
+        PeerInfo sender = sender(1, "9.1.0.1");
+        source.learned(sender, addresses(1, 2));
+        source.learned(sender, List.of(OWN));
         assertThat(found()).hasSize(2);
 
         nowMillis += ExchangeSource.FORGET_MILLIS;
-        source.learned(teller, addresses(1, 1));
+        source.learned(sender, addresses(1, 1));
         nowMillis += 1;
 
         assertThat(found()).isEqualTo(addresses(1, 1));
@@ -80,7 +80,7 @@ class ExchangeSourceTest {
                 .toList();
     }
 
-    private static PeerInfo teller(int number, String host) {
+    private static PeerInfo sender(int number, String host) {
         NodeKey key = new NodeKey(PublicKey.fromHex(String.format("%064x", number)));
         PeerAddress address = new PeerAddress(host, 7400);
         return new PeerInfo(key, "", "", false, address, Optional.of(address), 0, BlockHash.ZERO, Work.ZERO);

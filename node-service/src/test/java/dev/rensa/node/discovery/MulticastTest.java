@@ -46,7 +46,7 @@ class MulticastTest {
     }
 
     @Test
-    void shouldRememberWhoCalledUntilItCallsNoMore() {
+    void shouldRememberANodeUntilItsBeaconsStop() {
         heard.received("10.0.0.2", beacon(NETWORK, SECOND, 7400));
         assertThat(heard.lately()).containsExactly(new PeerAddress("10.0.0.2", 7400));
 
@@ -56,7 +56,7 @@ class MulticastTest {
     }
 
     @Test
-    void shouldPassOverItselfOtherNetworksAndWhatIsNoBeacon() {
+    void shouldSkipItselfOtherNetworksAndWhatIsNoBeacon() {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed=" + seed);
         Random random = new Random(seed);
@@ -77,10 +77,10 @@ class MulticastTest {
 
     @Test
     void shouldBeBoundedInPaceAndNumber() {
-        for (int i = 0; i < 2 * HeardBeacons.MAX_A_SECOND; i++) {
+        for (int i = 0; i < 2 * HeardBeacons.MAX_PER_SECOND; i++) {
             heard.received("10.0." + i / 200 + "." + i % 200, beacon(NETWORK, SECOND, 7400));
         }
-        assertThat(heard.lately()).hasSize(HeardBeacons.MAX_A_SECOND);
+        assertThat(heard.lately()).hasSize(HeardBeacons.MAX_PER_SECOND);
 
         for (int i = 0; i < 1_000; i++) {
             nowMillis += 10;
@@ -94,7 +94,7 @@ class MulticastTest {
         }
         assertThat(heard.lately())
                 .filteredOn(address -> address.host().equals("10.9.9.9"))
-                .hasSize(HeardBeacons.MAX_PORTS_AN_ADDRESS);
+                .hasSize(HeardBeacons.MAX_PORTS_PER_ADDRESS);
     }
 
     @Test

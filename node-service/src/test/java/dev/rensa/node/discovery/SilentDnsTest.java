@@ -51,7 +51,7 @@ class SilentDnsTest {
     }
 
     @Test
-    void shouldGiveUpADialInTimeAndGoOnMeanwhile() throws Exception {
+    void shouldGiveUpADialInTimeAndContinueMeanwhile() throws Exception {
         CompletableFuture<DialOutcome> dial = node.transport().dial(BY_NAME).toCompletableFuture();
 
         PeerNode other = PeerNode.start(vertx, 2);

@@ -16,7 +16,7 @@ public final class FuzzCheck {
     private static final long FREE_BYTES = 4L << 20;
 
     /** The most that a byte of input may cost: a list of the smallest elements, each an object with fields. */
-    private static final long BYTES_A_BYTE = 256;
+    private static final long BYTES_PER_BYTE = 256;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -45,7 +45,7 @@ public final class FuzzCheck {
      * time.
      */
     public static void bounded(byte[] input, Runnable work) {
-        long most = FREE_BYTES + BYTES_A_BYTE * input.length;
+        long most = FREE_BYTES + BYTES_PER_BYTE * input.length;
         if (taken(work) > most) {
             long taken = taken(work);
             if (taken > most) {

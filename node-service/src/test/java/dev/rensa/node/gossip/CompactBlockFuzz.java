@@ -89,12 +89,12 @@ public final class CompactBlockFuzz {
         requireNamed(form, rebuild.block());
     }
 
-    private static void requireAsked(Message.GetBlockTransactions question, int size) {
-        if (!WireMessages.decode(WireMessages.encode(question)).equals(question)) {
-            throw new AssertionError("another question arrives than was sent: " + question);
+    private static void requireAsked(Message.GetBlockTransactions request, int size) {
+        if (!WireMessages.decode(WireMessages.encode(request)).equals(request)) {
+            throw new AssertionError("another question arrives than was sent: " + request);
         }
-        if (question.indexes().isEmpty() || question.indexes().getLast() >= size) {
-            throw new AssertionError("places asked for of a block of " + size + ": " + question.indexes());
+        if (request.indexes().isEmpty() || request.indexes().getLast() >= size) {
+            throw new AssertionError("places asked for of a block of " + size + ": " + request.indexes());
         }
     }
 

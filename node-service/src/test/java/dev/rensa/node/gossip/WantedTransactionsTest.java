@@ -41,11 +41,11 @@ class WantedTransactionsTest {
         announced(ANNE, ID, 0);
         announced(BILL, ID, 0);
 
-        assertThat(collect(questions -> requests.gone(ANNE, ID, 1, questions))).isEqualTo(Map.of(BILL, List.of(ID)));
+        assertThat(collect(outgoing -> requests.gone(ANNE, ID, 1, outgoing))).isEqualTo(Map.of(BILL, List.of(ID)));
     }
 
     @Test
-    void shouldGiveUpWhenNobodyIsLeft() {
+    void shouldGiveUpWhenNoAnnouncerIsLeft() {
         announced(ANNE, ID, 0);
 
         assertThat(askAgain(WantedTransactions.TIMEOUT_MILLIS)).isEmpty();
@@ -63,7 +63,7 @@ class WantedTransactionsTest {
     }
 
     @Test
-    void shouldAskAgainWhatDidNotPass() {
+    void shouldRepeatAnUnsentRequest() {
         announced(ANNE, ID, 0);
 
         requests.notSent(ANNE, ID);
@@ -72,30 +72,31 @@ class WantedTransactionsTest {
     }
 
     @Test
-    void shouldAskForNoMoreAtOnceThanItsQuotaAndGoOnAsTheyArrive() {
+    void shouldAskForNoMoreAtOnceThanItsQuotaAndContinueAsTheyArrive() {
         Map<NodeKey, List<Long>> asked = announcedMany(ANNE, 0, WantedTransactions.MAX_QUOTA + 1);
         assertThat(asked.get(ANNE)).hasSize(WantedTransactions.MAX_QUOTA);
 
         requests.delivered(ANNE, 0);
 
-        assertThat(collect(questions -> requests.askMore(ANNE, 1, questions)))
+        assertThat(collect(outgoing -> requests.askMore(ANNE, 1, outgoing)))
                 .isEqualTo(Map.of(ANNE, List.of((long) WantedTransactions.MAX_QUOTA)));
     }
 
     @Test
     void shouldNotLetOnePeerTakeTheShareOfAnother() {
         for (int flooder = 10; flooder < 20; flooder++) {
-            announcedMany(peer(flooder), flooder * 1_000_000L, 2 * WantedTransactions.MAX_WANTED_A_PEER);
+            announcedMany(peer(flooder), flooder * 1_000_000L, 2 * WantedTransactions.MAX_WANTED_PER_PEER);
         }
 
-        assertThat(announcedMany(ANNE, 0, WantedTransactions.SURE_ASKED_A_PEER).get(ANNE))
-                .hasSize(WantedTransactions.SURE_ASKED_A_PEER);
+        assertThat(announcedMany(ANNE, 0, WantedTransactions.GUARANTEED_ASKED_PER_PEER)
+                        .get(ANNE))
+                .hasSize(WantedTransactions.GUARANTEED_ASKED_PER_PEER);
     }
 
     @Test
     void shouldRememberOnlySoMuchOfAPeer() {
-        announcedMany(ANNE, 0, WantedTransactions.MAX_WANTED_A_PEER + 1);
-        long beyond = WantedTransactions.MAX_WANTED_A_PEER;
+        announcedMany(ANNE, 0, WantedTransactions.MAX_WANTED_PER_PEER + 1);
+        long beyond = WantedTransactions.MAX_WANTED_PER_PEER;
 
         for (long id = 0; id < beyond; id++) {
             requests.delivered(ANNE, id);
@@ -117,7 +118,7 @@ class WantedTransactionsTest {
     }
 
     @Test
-    void shouldPreferWhoDelivers() {
+    void shouldPreferPeersThatDeliver() {
         announced(BILL, 1, 0);
         askAgain(WantedTransactions.TIMEOUT_MILLIS);
         announced(BILL, ID, WantedTransactions.TIMEOUT_MILLIS);
@@ -139,26 +140,26 @@ class WantedTransactionsTest {
     }
 
     private Map<NodeKey, List<Long>> announced(NodeKey peer, long id, long nowMillis) {
-        return collect(questions -> requests.announced(peer, id, nowMillis, questions));
+        return collect(outgoing -> requests.announced(peer, id, nowMillis, outgoing));
     }
 
     private Map<NodeKey, List<Long>> announcedMany(NodeKey peer, long first, int count) {
-        return collect(questions -> {
+        return collect(outgoing -> {
             for (int i = 0; i < count; i++) {
-                requests.announced(peer, first + i, 1, questions);
+                requests.announced(peer, first + i, 1, outgoing);
             }
         });
     }
 
     private Map<NodeKey, List<Long>> askAgain(long nowMillis) {
-        return collect(questions -> requests.askAgain(nowMillis, questions));
+        return collect(outgoing -> requests.askAgain(nowMillis, outgoing));
     }
 
     private static Map<NodeKey, List<Long>> collect(Consumer<ShortIdRequests> asking) {
-        ShortIdRequests questions = new ShortIdRequests();
-        asking.accept(questions);
+        ShortIdRequests outgoing = new ShortIdRequests();
+        asking.accept(outgoing);
         Map<NodeKey, List<Long>> found = new LinkedHashMap<>();
-        questions.forEach((peer, ids) ->
+        outgoing.forEach((peer, ids) ->
                 found.put(peer, new ArrayList<>(Arrays.stream(ids).boxed().toList())));
         return found;
     }

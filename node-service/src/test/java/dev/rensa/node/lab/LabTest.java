@@ -166,14 +166,14 @@ class LabTest {
     }
 
     @Test
-    void shouldRefuseTheShareOfMessagesThatAreLostAndLetQuestionsForTransactionsVanish() {
+    void shouldRefuseTheShareOfMessagesThatAreLostAndLetRequestsForTransactionsVanish() {
         lab.disturb(List.of(key(1)), new LinkFault(false, 0, 0, 30, 7), FOR_EVER);
-        Message question = new Message.GetTransactions(ShortIds.of(new long[] {1}));
+        Message request = new Message.GetTransactions(ShortIds.of(new long[] {1}));
 
         long told =
                 IntStream.range(0, 1_000).filter(i -> node.link.send(ping(i))).count();
         int sent = transportLink.sent.size();
-        boolean allAsked = IntStream.range(0, 1_000).allMatch(_ -> node.link.send(question));
+        boolean allAsked = IntStream.range(0, 1_000).allMatch(_ -> node.link.send(request));
 
         assertThat(told).isBetween(630L, 770L).isEqualTo(sent);
         assertThat(allAsked).isTrue();
@@ -194,7 +194,7 @@ class LabTest {
     }
 
     @Test
-    void shouldHealWhatWasOrderedForATimeButNotWhatWasOrderedSince() {
+    void shouldHealATimedFaultButNotItsReplacement() {
         LinkFault slow = new LinkFault(false, 100, 0, 0, 1);
         lab.disturb(List.of(key(1), key(2)), slow, OptionalLong.of(10_000));
         lab.disturb(List.of(key(2)), slow, OptionalLong.of(60_000));

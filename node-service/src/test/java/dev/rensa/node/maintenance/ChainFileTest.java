@@ -106,7 +106,7 @@ class ChainFileTest {
     }
 
     @Test
-    void shouldGoOnWhereAnImportEnded() {
+    void shouldContinueWhereAnImportEnded() {
         assertThatThrownBy(() -> importer().run(new ByteArrayInputStream(file, 0, file.length / 2)))
                 .isInstanceOf(MaintenanceException.class);
         assertThat(target.head().height()).isBetween(5L, 25L);
@@ -166,7 +166,7 @@ class ChainFileTest {
     }
 
     @Test
-    void shouldNoticeWhatStandsBehindTheEnd() {
+    void shouldDetectDataAfterTheEnd() {
         byte[] longer = Arrays.copyOf(file, file.length + 1);
 
         assertThatThrownBy(() -> importer().run(new ByteArrayInputStream(longer)))

@@ -14,7 +14,7 @@ class ProgressBarTest {
     private long nowNanos;
 
     @Test
-    void shouldDrawOneLineAgainAndAgainOnATerminal() {
+    void shouldDrawOneLineRepeatedlyOnATerminal() {
         ProgressBar bar = new ProgressBar(out, true, () -> nowNanos);
 
         for (int done = 1; done <= 50; done++) {

@@ -201,17 +201,17 @@ class MempoolAdmissionTest {
         mempool.admit(bob().nonce(0).fee(20).build(), NOW);
 
         Rejection rejection = refusal(bob().nonce(1).fee(5));
-        Admission dearer = mempool.admit(bob().nonce(1).fee(6).build(), NOW);
+        Admission higherFee = mempool.admit(bob().nonce(1).fee(6).build(), NOW);
 
         assertThat(rejection.reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);
         assertThat(rejection.detail()).contains("rensa.mempool.max-bytes").contains("at least 6 mon");
         assertThat(mempool.view().minimumFee().mon()).isEqualTo(6);
-        assertThat(dearer).isEqualTo(new Admission.Pending());
+        assertThat(higherFee).isEqualTo(new Admission.Pending());
         assertThat(listener.evicted).containsExactly(new Eviction(last, RejectionReason.MEMPOOL_FULL));
     }
 
     @Test
-    void shouldNotMakeRoomWithWhatTheOfferStandsUpon() {
+    void shouldNotEvictTransactionsThatTheOfferDependsOn() {
         mempool = withLimits(new MempoolLimits(Transaction.MIN_BYTES, 100, 100, 1_000));
         mempool.admit(alice().nonce(0).fee(5).build(), NOW);
 

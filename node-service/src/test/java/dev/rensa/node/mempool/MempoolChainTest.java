@@ -67,7 +67,7 @@ class MempoolChainTest {
     }
 
     @Test
-    void shouldDemoteWhatABlockTookTheMoneyOf() {
+    void shouldDemoteATransactionWhoseFundsABlockSpent() {
         Transaction second = alice().nonce(1).amount(500).build();
         mempool.admit(alice().nonce(0).amount(100).build(), NOW);
         mempool.admit(second, NOW);
@@ -120,14 +120,14 @@ class MempoolChainTest {
     @Test
     void shouldSelectByFeeAndKeepTheNoncesInOrder() {
         Transaction cheapFirst = alice().nonce(0).fee(1).build();
-        Transaction dearSecond = alice().nonce(1).fee(100).build();
+        Transaction expensiveSecond = alice().nonce(1).fee(100).build();
         Transaction middle = bob().nonce(0).fee(50).build();
         Transaction low = bob().nonce(1).fee(0).build();
-        List.of(cheapFirst, dearSecond, middle, low).forEach(transaction -> mempool.admit(transaction, NOW));
+        List.of(cheapFirst, expensiveSecond, middle, low).forEach(transaction -> mempool.admit(transaction, NOW));
 
-        assertThat(mempool.select(1_000_000)).containsExactly(middle, cheapFirst, dearSecond, low);
+        assertThat(mempool.select(1_000_000)).containsExactly(middle, cheapFirst, expensiveSecond, low);
         assertThat(Pages.byFee(mempool).stream().map(PooledTransaction::transaction))
-                .containsExactly(dearSecond, middle, cheapFirst, low);
+                .containsExactly(expensiveSecond, middle, cheapFirst, low);
     }
 
     @Test

@@ -33,16 +33,16 @@ class RecentFatesTest {
     @Test
     void shouldNameWhatReplacedIt() {
         Transaction cheap = alice().build();
-        Transaction dear = alice().fee(20).build();
+        Transaction expensive = alice().fee(20).build();
         mempool.admit(cheap, NOW);
-        mempool.admit(dear, NOW + 5);
+        mempool.admit(expensive, NOW + 5);
 
         Fate fate = mempool.fate(cheap.id()).orElseThrow();
 
         assertThat(fate.cause().reason()).isEqualTo(RejectionReason.REPLACED);
         assertThat(fate.waited()).isTrue();
         assertThat(fate.timeMillis()).isEqualTo(NOW + 5);
-        assertThat(fate.replacedBy()).contains(dear.id());
+        assertThat(fate.replacedBy()).contains(expensive.id());
     }
 
     @Test

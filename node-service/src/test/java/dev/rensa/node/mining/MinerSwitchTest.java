@@ -13,7 +13,7 @@ class MinerSwitchTest {
     private final MinerSwitch miner = new MinerSwitch(true);
 
     @Test
-    void shouldGoOnByItselfBehindARestForATime() {
+    void shouldResumeAfterATimedPause() {
         miner.rest(TIME, NOW);
 
         assertThat(miner.isOn(NOW)).isFalse();
@@ -22,7 +22,7 @@ class MinerSwitchTest {
     }
 
     @Test
-    void shouldRestLongerWhenToldAgain() {
+    void shouldExtendARepeatedPause() {
         miner.rest(TIME, NOW);
         miner.rest(TIME, NOW + 5);
 
@@ -31,7 +31,7 @@ class MinerSwitchTest {
     }
 
     @Test
-    void shouldStayOffWhereSomebodyTurnedItOff() {
+    void shouldStayOffAfterAManualStop() {
         miner.turn(false);
         miner.rest(TIME, NOW);
 

@@ -30,8 +30,8 @@ class AnswersInOrderTest {
                 return () -> timers.remove(task);
             },
             (work, whenDone) -> whenDone.accept(work.get()),
-            (link, question, briefly) -> {
-                made.add(question);
+            (link, request, briefly) -> {
+                made.add(request);
                 return Optional.of(briefly ? SHORT : LONG);
             });
 
@@ -39,8 +39,8 @@ class AnswersInOrderTest {
     void shouldAnswerInTheOrderOfAsking() {
         Link link = new Link(1);
 
-        for (int question = 0; question < 3; question++) {
-            ask(link, question);
+        for (int request = 0; request < 3; request++) {
+            ask(link, request);
             fire();
             link.queuedBytes = 0;
             fire();
@@ -113,14 +113,14 @@ class AnswersInOrderTest {
     }
 
     @Test
-    void shouldTakeNoMoreQuestionsThanAnHonestPeerHas() {
+    void shouldTakeNoMoreRequestsThanAnHonestPeerHas() {
         Link link = new Link(1);
-        for (int question = 0; question <= AnswersInOrder.MAX_WAITING; question++) {
-            assertThat(ask(link, question)).isTrue();
+        for (int request = 0; request <= AnswersInOrder.MAX_WAITING; request++) {
+            assertThat(ask(link, request)).isTrue();
         }
 
         assertThat(ask(link, 99)).isFalse();
-        assertThat(answers.offer(link, new Message.Ping(99), question -> question instanceof Message.Pong))
+        assertThat(answers.offer(link, new Message.Ping(99), request -> request instanceof Message.Pong))
                 .as("those of another kind have a bound of their own")
                 .isTrue();
         assertThat(made).hasSize(1);
@@ -129,7 +129,7 @@ class AnswersInOrderTest {
     }
 
     private boolean ask(Link link, long number) {
-        return answers.offer(link, new Message.Ping(number), question -> question instanceof Message.Ping);
+        return answers.offer(link, new Message.Ping(number), request -> request instanceof Message.Ping);
     }
 
     /** Runs what waits now, not what comes of it. */

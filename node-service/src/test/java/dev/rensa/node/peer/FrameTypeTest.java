@@ -32,9 +32,9 @@ class FrameTypeTest {
     }
 
     @Test
-    void shouldHaveAnAnswerForEachQuestion() {
+    void shouldHaveAnAnswerForEachRequest() {
         for (FrameType type : FrameType.values()) {
-            assertThat(type.answer() != null).as("%s", type).isEqualTo(type.isQuestion());
+            assertThat(type.answer() != null).as("%s", type).isEqualTo(type.isRequest());
         }
     }
 

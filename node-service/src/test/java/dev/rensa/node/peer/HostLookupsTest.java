@@ -23,7 +23,7 @@ class HostLookupsTest {
     }
 
     @Test
-    void shouldAskOnceForThoseWhoWaitForTheSameAndAgainForThoseWhoComeLater() throws Exception {
+    void shouldShareConcurrentLookupsButNotLaterOnes() throws Exception {
         CountDownLatch silence = new CountDownLatch(1);
         AtomicInteger asked = new AtomicInteger();
 

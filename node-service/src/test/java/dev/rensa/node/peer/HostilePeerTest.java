@@ -88,7 +88,7 @@ class HostilePeerTest {
     }
 
     @Test
-    void shouldNotMindThatSomebodyKnocksAndLeaves() throws IOException {
+    void shouldTolerateAPortProbe() throws IOException {
         for (int i = 0; i < 3 * BanList.BAD_HANDSHAKES_UNTIL_SLOWED; i++) {
             new Wire(node).close();
         }
@@ -241,7 +241,7 @@ class HostilePeerTest {
     @EnumSource(
             value = FrameType.class,
             names = {"HEADERS", "BODIES", "TRANSACTIONS", "BLOCK_TRANSACTIONS", "STATE_ROOTS", "STATE_CHUNK"})
-    void shouldRefuseAnAnswerThatNobodyAskedForAtItsHead(FrameType answer) throws Exception {
+    void shouldRejectAnUnsolicitedResponseAfterTheFrameHeader(FrameType answer) throws Exception {
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();
@@ -254,7 +254,7 @@ class HostilePeerTest {
     }
 
     @Test
-    void shouldTakeOneAnswerForOneQuestion() throws Exception {
+    void shouldTakeOneAnswerForOneRequest() throws Exception {
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             PeerLink link = node.nextConnected();

@@ -146,7 +146,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void shouldRefusePlacesThatDoNotAscendOrLieBehindTheEnd() {
+    void shouldRejectIndexesOutOfOrderOrRange() {
         Message.Prefilled first = new Message.Prefilled(1, MessageSamples.transaction(0, ""));
         Message.Prefilled second = new Message.Prefilled(0, MessageSamples.transaction(1, ""));
         Message.Prefilled beyond = new Message.Prefilled(2, MessageSamples.transaction(2, ""));

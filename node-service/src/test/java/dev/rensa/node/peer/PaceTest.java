@@ -14,35 +14,35 @@ class PaceTest {
     private static final long MUCH = Pace.LOW_BYTES + 1;
 
     @Test
-    void shouldLetGoWhoTakesNothingWhileOthersWait() {
+    void shouldDropAPeerThatReadsNothingWhileOthersWait() {
         assertThat(secondsUntilTooSlow(0, MUCH, _ -> true)).isEqualTo(GRACE);
     }
 
     @Test
-    void shouldLetGoWhoTakesALittleAgainAndAgain() {
+    void shouldDropAPeerThatKeepsReadingTooLittle() {
         assertThat(secondsUntilTooSlow(Pace.MIN_BYTES_PER_SECOND / 20, MUCH, _ -> true))
                 .isEqualTo(GRACE + 1);
     }
 
     @Test
-    void shouldKeepWhoTakesEnough() {
+    void shouldKeepAPeerThatReadsFastEnough() {
         assertThat(secondsUntilTooSlow(Pace.MIN_BYTES_PER_SECOND, MUCH, _ -> true))
                 .isEqualTo(LONG);
     }
 
     @Test
-    void shouldKeepWhoIsSlowWhileNobodyWaits() {
+    void shouldKeepASlowPeerWhileNoOtherWaits() {
         assertThat(secondsUntilTooSlow(0, MUCH, _ -> false)).isEqualTo(LONG);
     }
 
     @Test
-    void shouldKeepWhoHasLittleWaiting() {
+    void shouldKeepAPeerWithAShortQueue() {
         assertThat(secondsUntilTooSlow(0, Pace.LOW_BYTES, _ -> true)).isEqualTo(LONG);
     }
 
     /** Where some are cut others are answered for a moment, and then it is as it was. */
     @Test
-    void shouldLetGoWhoTakesALittleThoughOthersWaitWithBreaks() {
+    void shouldDropASlowPeerWhileOthersWaitIntermittently() {
         assertThat(secondsUntilTooSlow(Pace.MIN_BYTES_PER_SECOND / 20, MUCH, second -> second % 2 == 0))
                 .isBetween(GRACE, 3 * GRACE);
     }

@@ -96,23 +96,23 @@ class PeerBudgetTest {
     }
 
     @Test
-    void shouldAnswerQuestionsAtABoundedRateAndBlameNobody() throws Exception {
-        int questions = 200;
+    void shouldRateLimitRequestsWithoutAPenalty() throws Exception {
+        int requests = 200;
         restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, 64L << 20, 2_000));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();
             long start = System.nanoTime();
 
-            for (int i = 0; i < questions; i++) {
+            for (int i = 0; i < requests; i++) {
                 wire.send(MessageCodec.encode(new Message.GetHeaders(List.of())));
             }
 
-            for (int i = 0; i < questions; i++) {
+            for (int i = 0; i < requests; i++) {
                 assertThat(node.nextMessage()).isEqualTo(new Message.GetHeaders(List.of()));
             }
             double seconds = (System.nanoTime() - start) / 1e9;
-            int units = questions * FrameType.GET_HEADERS.cost().of(0);
+            int units = requests * FrameType.GET_HEADERS.cost().of(0);
             assertThat(seconds).isGreaterThan(units / 2_000.0 - 1 - 0.1);
             assertThat(node.transport.peers().getFirst().score()).isZero();
         }
@@ -120,7 +120,7 @@ class PeerBudgetTest {
 
     /** Three stalled responses hold all memory. Other peers wait for it only for seconds. */
     @Test
-    void shouldSoonGiveUpWhoKeepsMemoryThatOthersWaitFor() throws Exception {
+    void shouldSoonDropAPeerThatHoldsContendedMemory() throws Exception {
         restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         int trickling = 12 << 20;
         List<Wire> wires = new ArrayList<>();
@@ -150,7 +150,7 @@ class PeerBudgetTest {
     }
 
     @Test
-    void shouldKeepWhatNobodyAskedForShort() {
+    void shouldKeepUnsolicitedMessagesShort() {
         for (FrameType type : FrameType.values()) {
             if (!type.isAnswer()) {
                 assertThat(type.maximumBytes(PeerNode.MAX_BLOCK_BYTES))
@@ -161,7 +161,7 @@ class PeerBudgetTest {
     }
 
     @Test
-    void shouldHoldWhatNobodyAskedForToAPartOfTheMemory() throws Exception {
+    void shouldLimitUnsolicitedMessagesToAPartOfTheMemory() throws Exception {
         restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         List<Wire> wires = new ArrayList<>();
         int length = FrameType.COMPACT_BLOCK.maximumBytes(PeerNode.MAX_BLOCK_BYTES);

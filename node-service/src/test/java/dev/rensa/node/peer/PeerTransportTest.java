@@ -138,7 +138,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void shouldSayWhyNobodyIsReached() throws Exception {
+    void shouldSayWhyADialFailed() throws Exception {
         PeerNode a = node(1);
         int closedPort;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -244,7 +244,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void shouldRefuseMoreThanItsLimitOfPeersButKeepRoomForThoseWhoDial() {
+    void shouldEnforceItsPeerLimitButKeepRoomForInboundPeers() {
         PeerLimits limits = PeerNode.LIMITS.withPeers(2, 1, 8);
         PeerNode small = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, limits, Set.of()));
 
@@ -255,7 +255,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void shouldKeepAPlaceForWhomItDialsHoweverFewThereAre() {
+    void shouldReserveAnOutboundSlotEvenWithFewSlots() {
         PeerLimits limits = PeerNode.LIMITS.withPeers(2, 1, 8);
         PeerNode small = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, limits, Set.of()));
 
@@ -279,7 +279,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void shouldLinkToNobodyWhomItsRuleLeavesOutWhoeverDials() {
+    void shouldApplyItsLinkRuleInBothDirections() {
         PeerNode a = node(1);
         PeerNode b = node(2);
         a.ruledOut.add(b.key());
@@ -330,7 +330,7 @@ class PeerTransportTest {
 
     /** A probing node does not prove its own key and causes no peer events. */
     @Test
-    void shouldFeelForANodeWithoutBecomingItsPeer() {
+    void shouldProbeANodeWithoutBecomingItsPeer() {
         PeerNode a = node(1);
         PeerNode b = node(2);
 

@@ -13,7 +13,7 @@ class ReceiveBudgetTest {
     private final List<String> granted = new ArrayList<>();
 
     @Test
-    void shouldServeThoseWhoWaitInTurn() {
+    void shouldServeWaitingFramesInOrder() {
         ReceiveBudget.Share first = ask("first", 60);
         ReceiveBudget.Share large = ask("large", 80);
         ReceiveBudget.Share small = ask("small", 10);
@@ -28,7 +28,7 @@ class ReceiveBudgetTest {
     }
 
     @Test
-    void shouldForgetWhoNoLongerWaits() {
+    void shouldForgetACancelledShare() {
         ReceiveBudget.Share first = ask("first", 60);
         ReceiveBudget.Share gone = ask("gone", 80);
         ask("small", 40);
@@ -43,8 +43,8 @@ class ReceiveBudgetTest {
     }
 
     @Test
-    void shouldLetWhoEmptiedItsPurseWaitAlone() {
-        List<ReceiveBudget.Purse> greedy = List.of(new ReceiveBudget.Purse("greedy", 40));
+    void shouldDelayOnlyTheOwnerOfAnExhaustedQuota() {
+        List<ReceiveBudget.Quota> greedy = List.of(new ReceiveBudget.Quota("greedy", 40));
         ReceiveBudget.Share first = ask("first", 30, greedy);
         ReceiveBudget.Share second = ask("second", 20, greedy);
 
@@ -61,12 +61,12 @@ class ReceiveBudgetTest {
 
     /** Unsolicited messages wait for one another, although there is room for answers. */
     @Test
-    void shouldHurryThoseWhoHoldWhatAPurseLacks() {
-        ReceiveBudget.Purse common = new ReceiveBudget.Purse("common", 40);
-        ReceiveBudget.Share slow = ask("slow", 30, List.of(new ReceiveBudget.Purse("one", 40), common));
-        ReceiveBudget.Share answer = ask("answer", 30, List.of(new ReceiveBudget.Purse("three", 40)));
+    void shouldHurryTheHoldersOfAnExhaustedQuota() {
+        ReceiveBudget.Quota common = new ReceiveBudget.Quota("common", 40);
+        ReceiveBudget.Share slow = ask("slow", 30, List.of(new ReceiveBudget.Quota("one", 40), common));
+        ReceiveBudget.Share answer = ask("answer", 30, List.of(new ReceiveBudget.Quota("three", 40)));
 
-        ReceiveBudget.Share waits = ask("waits", 20, List.of(new ReceiveBudget.Purse("two", 40), common));
+        ReceiveBudget.Share waits = ask("waits", 20, List.of(new ReceiveBudget.Quota("two", 40), common));
 
         assertThat(slow.isWaitedFor()).isTrue();
         assertThat(answer.isWaitedFor()).isFalse();
@@ -75,7 +75,7 @@ class ReceiveBudgetTest {
 
     @Test
     void shouldGrantAFirstFrameThatIsLongerThanThePurse() {
-        List<ReceiveBudget.Purse> small = List.of(new ReceiveBudget.Purse("small", 10));
+        List<ReceiveBudget.Quota> small = List.of(new ReceiveBudget.Quota("small", 10));
 
         assertThat(ask("long", 50, small).isGranted()).isTrue();
         assertThat(ask("short", 1, small).isGranted()).isFalse();
@@ -104,7 +104,7 @@ class ReceiveBudgetTest {
         return ask(name, bytes, List.of());
     }
 
-    private ReceiveBudget.Share ask(String name, int bytes, List<ReceiveBudget.Purse> purses) {
-        return budget.ask(bytes, purses, () -> granted.add(name));
+    private ReceiveBudget.Share ask(String name, int bytes, List<ReceiveBudget.Quota> quotas) {
+        return budget.ask(bytes, quotas, () -> granted.add(name));
     }
 }

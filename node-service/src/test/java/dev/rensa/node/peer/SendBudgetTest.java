@@ -30,15 +30,15 @@ class SendBudgetTest {
     }
 
     @Test
-    void shouldHoldAllPeersTogetherToOneBudgetAndStillTellShortThings() throws InterruptedException {
+    void shouldShareOneBudgetAndStillSendShortMessages() throws InterruptedException {
         PeerLimits limits = PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         try (PeerNode sender = PeerNode.start(vertx, 1, PeerNode.NETWORK, limits, Set.of());
                 PeerNode first = PeerNode.start(vertx, 2);
                 PeerNode second = PeerNode.start(vertx, 3);
-                PeerNode brisk = PeerNode.start(vertx, 4)) {
+                PeerNode fast = PeerNode.start(vertx, 4)) {
             List<PeerLink> sluggish =
                     List.of(linkThatTakesNothing(sender, first), linkThatTakesNothing(sender, second));
-            PeerLink toBrisk = link(sender, brisk);
+            PeerLink toFast = link(sender, fast);
 
             List<Long> most = new ArrayList<>();
             while (sluggish.stream().filter(link -> link.send(LONG)).count() > 0) {
@@ -46,14 +46,14 @@ class SendBudgetTest {
             }
             assertThat(sender.transport.sendingBytes()).isBetween(BUDGET - (1 << 20), BUDGET + (1 << 20));
             assertThat(most).allMatch(bytes -> bytes < BUDGET + (1 << 20));
-            assertThat(toBrisk.send(LONG)).isFalse();
-            assertThat(toBrisk.send(SHORT)).isTrue();
-            assertThat(brisk.nextMessage()).isEqualTo(SHORT);
+            assertThat(toFast.send(LONG)).isFalse();
+            assertThat(toFast.send(SHORT)).isTrue();
+            assertThat(fast.nextMessage()).isEqualTo(SHORT);
 
             released.countDown();
             PeerNode.await("all is taken", () -> sender.transport.sendingBytes() == 0);
-            assertThat(toBrisk.send(LONG)).isTrue();
-            assertThat(brisk.nextMessage()).isEqualTo(LONG);
+            assertThat(toFast.send(LONG)).isTrue();
+            assertThat(fast.nextMessage()).isEqualTo(LONG);
         }
     }
 
@@ -62,17 +62,17 @@ class SendBudgetTest {
     void shouldKeepRoomForNewsWhereAnswersAreNotTaken() throws InterruptedException {
         PeerLimits limits = PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         Message answer = new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[1 << 20])));
-        int questions = 30;
+        int requests = 30;
         long roomForAnswers = BUDGET - BUDGET / 4;
         try (PeerNode sender = PeerNode.start(vertx, 1, PeerNode.NETWORK, limits, Set.of());
                 PeerNode first = PeerNode.start(vertx, 2);
                 PeerNode second = PeerNode.start(vertx, 3);
-                PeerNode brisk = PeerNode.start(vertx, 4)) {
+                PeerNode fast = PeerNode.start(vertx, 4)) {
             List<PeerLink> sluggish =
                     List.of(linkThatTakesNothing(sender, first), linkThatTakesNothing(sender, second));
-            PeerLink toBrisk = link(sender, brisk);
+            PeerLink toFast = link(sender, fast);
 
-            for (int i = 0; i < questions; i++) {
+            for (int i = 0; i < requests; i++) {
                 for (PeerNode asking : List.of(first, second)) {
                     asking.transport.links().getFirst().send(new Message.GetBodies(List.of()));
                 }
@@ -81,36 +81,36 @@ class SendBudgetTest {
 
             assertThat(sender.transport.sendingBytes())
                     .isBetween(roomForAnswers - (4 << 20), roomForAnswers + (2 << 20));
-            assertThat(toBrisk.send(LONG)).isTrue();
-            assertThat(brisk.nextMessage()).isEqualTo(LONG);
+            assertThat(toFast.send(LONG)).isTrue();
+            assertThat(fast.nextMessage()).isEqualTo(LONG);
         }
     }
 
     /** These peers keep reading, but so slowly that no other peer would get a response for minutes. */
     @Test
-    void shouldSoonLetGoWhoTakesTooLittleOfWhatOthersWaitFor() throws Exception {
+    void shouldSoonDropSlowReadersWhileOthersWait() throws Exception {
         PeerLimits limits =
                 PeerNode.LIMITS.withTimes(10_000, 1_000, 8_000).withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         int stepMillis = 50;
-        int bytesAStep = Pace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
+        int bytesPerStep = Pace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
         int steps = 30_000 / stepMillis;
         List<Wire> trickling = new ArrayList<>();
         List<PeerLink> sluggish = new ArrayList<>();
         List<String> ends = new ArrayList<>();
         try (PeerNode sender = PeerNode.start(vertx, 1, PeerNode.NETWORK, limits, Set.of());
-                PeerNode brisk = PeerNode.start(vertx, 2)) {
-            PeerLink toBrisk = link(sender, brisk);
+                PeerNode fast = PeerNode.start(vertx, 2)) {
+            PeerLink toFast = link(sender, fast);
             for (int key = 3; key < 7; key++) {
                 trickling.add(new Wire(sender));
                 trickling.getLast().shakeHands(key);
                 sluggish.add(sender.nextConnected());
             }
             fill(sluggish);
-            brisk.transport.links().getFirst().send(new Message.GetBodies(List.of()));
+            fast.transport.links().getFirst().send(new Message.GetBodies(List.of()));
 
             boolean asked = false;
             for (int step = 0; step < steps && (!asked || ends.isEmpty()); step++) {
-                trickling.removeIf(wire -> !takes(wire, bytesAStep));
+                trickling.removeIf(wire -> !takes(wire, bytesPerStep));
                 // The sockets of a busy machine still take something, and then no peer would wait for memory.
                 sendAllThatFits(sluggish);
                 LockSupport.parkNanos(stepMillis * 1_000_000L);
@@ -118,7 +118,7 @@ class SendBudgetTest {
                     switch (sender.next()) {
                         case PeerNode.Event.Disconnected(var _, var why) -> ends.add(why.detail());
                         case PeerNode.Event.Received(var from, var _) ->
-                            asked |= from.key().equals(brisk.key());
+                            asked |= from.key().equals(fast.key());
                         case PeerNode.Event.Connected _ -> {}
                     }
                 }
@@ -128,7 +128,7 @@ class SendBudgetTest {
                     .as("whoever takes everything is heard, though %d bytes wait", sender.transport.sendingBytes())
                     .isTrue();
             assertThat(ends).isNotEmpty().allMatch(why -> why.contains("reads too slowly"));
-            assertThat(sender.transport.links()).contains(toBrisk);
+            assertThat(sender.transport.links()).contains(toFast);
         }
         for (Wire wire : trickling) {
             wire.close();

@@ -23,10 +23,10 @@ class TrafficTest {
             anne.dial(bill);
             PeerLink toBill = anne.nextConnected();
             bill.nextConnected();
-            Message question = new Message.GetHeaders(List.of(MessageSamples.hash("a"), MessageSamples.hash("b")));
+            Message request = new Message.GetHeaders(List.of(MessageSamples.hash("a"), MessageSamples.hash("b")));
 
-            toBill.send(question);
-            toBill.send(question);
+            toBill.send(request);
+            toBill.send(request);
             bill.nextMessage();
             bill.nextMessage();
 

@@ -42,7 +42,7 @@ class WorkGateTest {
     }
 
     @Test
-    void shouldDoWorkThatIsDearerThanASecondAllowsAndHaveItPaidAfterwards() {
+    void shouldRunOversizedWorkAndChargeItAfterwards() {
         nanos += SECOND;
         gate.tell(work(0, 500));
         gate.tell(work(1, 1));
@@ -57,7 +57,7 @@ class WorkGateTest {
     }
 
     @Test
-    void shouldHoldBackQuestionsAloneWhileThereIsNoRoomForAnswers() {
+    void shouldHoldBackRequestsAloneWhileThereIsNoRoomForAnswers() {
         nanos += SECOND;
         room = false;
         gate.ask(work(1, 1));
@@ -87,7 +87,7 @@ class WorkGateTest {
     }
 
     @Test
-    void shouldCostSomethingToTellWhatNobodyAskedFor() {
+    void shouldChargeForUnsolicitedMessages() {
         for (FrameType type : FrameType.values()) {
             assertThat(type.cost().of(1) == 0).as("%s", type).isEqualTo(type.isAnswer());
         }

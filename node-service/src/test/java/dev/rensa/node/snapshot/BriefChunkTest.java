@@ -18,7 +18,7 @@ class BriefChunkTest {
     private static final int IDLE = 17;
 
     @Test
-    void shouldHoldManySmallBucketsAllTheSame() {
+    void shouldStillHoldManySmallBuckets() {
         JoinSource source = new JoinSource(List.of(), height -> account(100 + height));
         SnapshotServer server = new SnapshotServer(source.chain(), new StoryTimers(NOW), BackgroundWork.AT_ONCE);
         BlockHash block = source.chain().committedStates().getFirst().state().block();

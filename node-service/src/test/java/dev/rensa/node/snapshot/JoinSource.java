@@ -125,7 +125,7 @@ final class JoinSource {
         return branch;
     }
 
-    SortedMap<PublicKey, Account> accountsBehind(BlockHash block) {
+    SortedMap<PublicKey, Account> accountsAfter(BlockHash block) {
         return model.node(block).accounts();
     }
 }

@@ -103,14 +103,14 @@ final class JoinStory {
     }
 
     /** The oldest request that a peer owes an answer. */
-    Optional<Message> question(int who) {
-        return Optional.ofNullable(present.get(who)).flatMap(JoinStranger::question);
+    Optional<Message> request(int who) {
+        return Optional.ofNullable(present.get(who)).flatMap(JoinStranger::request);
     }
 
     void answerTruly(int who) {
         JoinStranger stranger = present.get(who);
-        if (stranger != null && stranger.question().isPresent()) {
-            truth.asked(stranger, stranger.question().get());
+        if (stranger != null && stranger.request().isPresent()) {
+            truth.asked(stranger, stranger.request().get());
             hear(stranger, stranger.takeTruth());
         }
     }
@@ -133,13 +133,13 @@ final class JoinStory {
                 // Others take it.
             }
         }
-        dropWhoIsGone();
+        dropDisconnected();
     }
 
     /** The honest response of a peer, without sending it. */
     Message truth(int who) {
         JoinStranger stranger = Objects.requireNonNull(present.get(who));
-        truth.asked(stranger, stranger.question().orElseThrow());
+        truth.asked(stranger, stranger.request().orElseThrow());
         return stranger.takeTruth();
     }
 
@@ -153,7 +153,7 @@ final class JoinStory {
 
     boolean hasAccountsOfBlock0() {
         return StoredState.accounts(storage)
-                .equals(source.accountsBehind(source.genesis().block0().hash()));
+                .equals(source.accountsAfter(source.genesis().block0().hash()));
     }
 
     /** Height of the block whose accounts were imported. */
@@ -164,12 +164,12 @@ final class JoinStory {
     void pass(long millis) {
         timers.pass(millis);
         join.tick();
-        dropWhoIsGone();
+        dropDisconnected();
     }
 
     void think() {
         work.doAll();
-        dropWhoIsGone();
+        dropDisconnected();
     }
 
     /** The process dies and another one begins: what was stored is there, what was being computed is not. */
@@ -192,7 +192,7 @@ final class JoinStory {
     }
 
     /** Removes disconnected and banned peers, as a transport does. */
-    private void dropWhoIsGone() {
+    private void dropDisconnected() {
         for (int who : List.copyOf(present.keySet())) {
             if (present.get(who).isGone()) {
                 leave(who);
@@ -232,7 +232,7 @@ final class JoinStory {
             answerTruly(HONEST);
             think();
             pass(1);
-            if (question(HONEST).isEmpty()) {
+            if (request(HONEST).isEmpty()) {
                 pass(JoinRequests.LACKING_MILLIS);
             }
         }
@@ -252,7 +252,7 @@ final class JoinStory {
         }
         if (chain.baseHeight() > 0
                 && !StoredState.accounts(storage)
-                        .equals(source.accountsBehind(chain.head().hash()))) {
+                        .equals(source.accountsAfter(chain.head().hash()))) {
             throw new AssertionError("other accounts than the chain's were installed");
         }
         if (chain.baseHeight() == 0 && chain.head().height() > 0) {

@@ -21,7 +21,7 @@ final class JoinStranger implements PeerLink {
     private static final int BANNED_AT = 100;
 
     private final PeerInfo info;
-    private final Deque<Message> questions = new ArrayDeque<>();
+    private final Deque<Message> requests = new ArrayDeque<>();
     private @Nullable Message truth;
     private boolean mayBeBlamed;
     private boolean gone;
@@ -42,13 +42,13 @@ final class JoinStranger implements PeerLink {
                 Work.ZERO);
     }
 
-    Optional<Message> question() {
-        return Optional.ofNullable(questions.peek());
+    Optional<Message> request() {
+        return Optional.ofNullable(requests.peek());
     }
 
     /** It says something that answers its oldest request, or not. */
     void answers(Message message) {
-        boolean answer = switch (question().orElse(null)) {
+        boolean answer = switch (request().orElse(null)) {
             case Message.GetStateRoots(var block) ->
                 message instanceof Message.StateRoots roots && roots.block().equals(block);
             case Message.GetStateChunk asked ->
@@ -58,7 +58,7 @@ final class JoinStranger implements PeerLink {
             case null, default -> false;
         };
         if (answer) {
-            questions.remove();
+            requests.remove();
         }
     }
 
@@ -83,8 +83,8 @@ final class JoinStranger implements PeerLink {
     }
 
     void requireBounds() {
-        if (questions.size() > JoinPeer.MAX_QUESTIONS) {
-            throw new AssertionError(questions.size() + " questions are open at one peer");
+        if (requests.size() > JoinPeer.MAX_REQUESTS) {
+            throw new AssertionError(requests.size() + " questions are open at one peer");
         }
     }
 
@@ -100,7 +100,7 @@ final class JoinStranger implements PeerLink {
         }
         switch (message) {
             case Message.StateRoots _, Message.StateChunk _ -> truth = message;
-            default -> questions.add(message);
+            default -> requests.add(message);
         }
         return true;
     }

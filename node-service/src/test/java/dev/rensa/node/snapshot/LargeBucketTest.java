@@ -98,7 +98,7 @@ class LargeBucketTest {
     }
 
     @Test
-    void shouldGoOnWithTheNextPartAtSomebodyElse() {
+    void shouldRequestTheNextPartFromAnotherPeer() {
         story.come(LIAR);
         askForPart(1);
         story.answerTruly(LIAR);
@@ -106,16 +106,16 @@ class LargeBucketTest {
         story.leave(LIAR);
         story.come(1);
 
-        assertThat(story.question(1))
-                .hasValueSatisfying(question ->
-                        assertThat(((Message.GetStateChunk) question).part()).isEqualTo(2));
+        assertThat(story.request(1))
+                .hasValueSatisfying(request ->
+                        assertThat(((Message.GetStateChunk) request).part()).isEqualTo(2));
         story.endHonestly();
         story.requireTruth();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, PARTS - 1})
-    void shouldGoOnBehindAKillWithAPartUnderWay(int part) {
+    void shouldContinueAfterACrashDuringAPart(int part) {
         story.come(LIAR);
         askForPart(part);
         story.answerTruly(LIAR);
@@ -129,7 +129,7 @@ class LargeBucketTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldBlameWhoGivesAFalsePart(Lie lie) {
+    void shouldPenaliseAFalsePart(Lie lie) {
         story.come(LIAR);
         askForPart(1);
 
@@ -141,7 +141,7 @@ class LargeBucketTest {
     }
 
     @Test
-    void shouldNotBlameWhoGivesAPartThatAnotherGaveMeanwhile() {
+    void shouldNotPenaliseAPartThatAnotherPeerDeliveredFirst() {
         story.come(SLOW);
         askForPart(1);
         story.pass(JoinRequests.TIMEOUT_MILLIS);
@@ -180,7 +180,7 @@ class LargeBucketTest {
     }
 
     @Test
-    void shouldAskNobodyElseWhileTheSecondOneAskedMayStillAnswer() {
+    void shouldAskNoThirdPeerWhileTheSecondMayStillAnswer() {
         story.come(SLOW);
         askForPart(1);
         story.pass(JoinRequests.TIMEOUT_MILLIS);
@@ -196,7 +196,7 @@ class LargeBucketTest {
     /** The part of the large bucket that a peer is asked for first, if it is asked for one. */
     private List<Integer> partsAsked(int who) {
         return story
-                .question(who)
+                .request(who)
                 .filter(Message.GetStateChunk.class::isInstance)
                 .map(Message.GetStateChunk.class::cast)
                 .filter(chunk -> chunk.first() == BUCKET)

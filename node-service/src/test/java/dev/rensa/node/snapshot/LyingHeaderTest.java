@@ -19,11 +19,11 @@ class LyingHeaderTest {
     private final JoinStory story = new JoinStory(source);
 
     @Test
-    void shouldNotBlameTheTruthOfWhoFollowsAnotherBranch() {
+    void shouldNotPenaliseAnHonestPeerOnAnotherBranch() {
         story.follows(HONEST, source.headers().get(JoinSource.COMMITTED - 1).hash());
         story.hearOf(source.branchThatCommitsTo(JoinStory.someHash()));
         story.come(HONEST);
-        assertThat(story.question(HONEST)).containsInstanceOf(Message.GetStateRoots.class);
+        assertThat(story.request(HONEST)).containsInstanceOf(Message.GetStateRoots.class);
 
         story.answerTruly(HONEST);
         story.think();
@@ -33,7 +33,7 @@ class LyingHeaderTest {
     }
 
     @Test
-    void shouldBlameWhoFollowsThatHeaderAndGivesSomethingElse() {
+    void shouldPenaliseAPeerWhoseDataContradictsItsHeader() {
         story.hearOf(source.branchThatCommitsTo(JoinStory.someHash()));
         story.come(LIAR);
 

@@ -104,7 +104,7 @@ public final class SnapshotFuzz {
     }
 
     private static void forge(JoinStory story, int who, ByteBuffer bytes) {
-        if (bytes.remaining() < Integer.BYTES + 1 || story.question(who).isEmpty()) {
+        if (bytes.remaining() < Integer.BYTES + 1 || story.request(who).isEmpty()) {
             return;
         }
         byte[] payload = WireMessages.encode(story.truth(who));
@@ -114,11 +114,11 @@ public final class SnapshotFuzz {
 
     /** Spares the fuzzer to guess hashes. */
     private static void lie(JoinStory story, int who, byte[] body) {
-        story.question(who).map(SnapshotFuzz::answerHead).ifPresent(head -> say(story, who, join(head, body)));
+        story.request(who).map(SnapshotFuzz::answerHead).ifPresent(head -> say(story, who, join(head, body)));
     }
 
-    private static byte[] answerHead(Message question) {
-        return switch (question) {
+    private static byte[] answerHead(Message request) {
+        return switch (request) {
             case Message.GetStateRoots(var block) -> {
                 byte[] whole = WireMessages.encode(new Message.StateRoots(block, List.of()));
                 yield Arrays.copyOf(whole, whole.length - Integer.BYTES);
@@ -127,7 +127,7 @@ public final class SnapshotFuzz {
                 byte[] whole = WireMessages.encode(new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
                 yield Arrays.copyOf(whole, whole.length - 2 * Short.BYTES - Integer.BYTES);
             }
-            default -> throw new AssertionError("joining asked " + question);
+            default -> throw new AssertionError("joining asked " + request);
         };
     }
 

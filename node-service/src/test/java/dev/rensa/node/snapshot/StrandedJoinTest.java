@@ -15,7 +15,7 @@ class StrandedJoinTest {
     private final JoinStory story = new JoinStory();
 
     @Test
-    void shouldGoBackToBlock0WhenNobodyGivesTheRest() {
+    void shouldReturnToBlock0WhenNoPeerDeliversTheRest() {
         beginImport();
 
         for (long passed = 0; passed <= SnapshotJoin.STRANDED_MILLIS; passed += STEP_MILLIS) {
@@ -59,11 +59,11 @@ class StrandedJoinTest {
     }
 
     private void haveNothing() {
-        while (story.question(PEER).orElse(null) instanceof Message.GetStateChunk chunk) {
+        while (story.request(PEER).orElse(null) instanceof Message.GetStateChunk chunk) {
             story.say(PEER, new Message.StateChunk(chunk.block(), chunk.first(), List.of()));
             story.think();
         }
-        if (story.question(PEER).orElse(null) instanceof Message.GetStateRoots roots) {
+        if (story.request(PEER).orElse(null) instanceof Message.GetStateRoots roots) {
             story.say(PEER, new Message.StateRoots(roots.block(), List.of()));
         }
     }

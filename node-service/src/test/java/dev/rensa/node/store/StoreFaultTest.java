@@ -79,7 +79,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldGoOnBeforeATornTailOfItsLog() throws IOException {
+    void shouldContinueBeforeATornTailOfItsLog() throws IOException {
         try (RocksStorage storage = RocksStorage.open(directory)) {
             write(storage, 0);
             storage.sync();
@@ -108,7 +108,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldGoOnWithWhatIsLeftWhereItsOperatorSaysSo() throws IOException {
+    void shouldContinueWithWhatIsLeftWhereItsOperatorSaysSo() throws IOException {
         writeAndClose(directory, 100);
         flip(largest(".log"), 0.3);
         assertThatThrownBy(() -> RocksStorage.open(directory)).isInstanceOf(StorageException.class);
@@ -150,7 +150,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldNotHandOutWhatATableNoLongerHoldsAsWritten() throws IOException {
+    void shouldNotReturnCorruptedValues() throws IOException {
         writeTables(2_000);
 
         flip(largest(".sst"), 0.3);
@@ -183,7 +183,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldNotBeginAnewWhereItsFilesAreGone() throws IOException {
+    void shouldNotStartEmptyWhereItsFilesAreGone() throws IOException {
         writeTables(100);
 
         Files.delete(directory.resolve("ledger/CURRENT"));
@@ -193,7 +193,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldBeginAnewWhereNothingWasConfirmedBeforeItsFilesWereGone() throws IOException {
+    void shouldStartEmptyWhereNothingWasConfirmedBeforeItsFilesWereGone() throws IOException {
         try (RocksStorage storage = RocksStorage.open(directory)) {
             write(storage, 0);
         }
@@ -220,7 +220,7 @@ class StoreFaultTest {
     }
 
     @Test
-    void shouldTakeNoWordFromATornMark() throws IOException {
+    void shouldIgnoreATornMark() throws IOException {
         writeAndClose(directory, 3);
 
         truncate(directory.resolve("synced"), 5);

@@ -42,7 +42,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldGoOnWithoutBodiesThatDoNotComeForAMinute() {
+    void shouldContinueWithoutBodiesThatDoNotComeForAMinute() {
         update(OWN_BLOCKS);
         nowMillis += 10 * Readiness.PATIENCE_MILLIS;
         assertThat(update(2 * OWN_BLOCKS)).as("it has only now heard of them").isFalse();
@@ -72,7 +72,7 @@ class ReadinessTest {
     }
 
     @Test
-    void shouldNotCallWithheldWhatIsOnItsWay() {
+    void shouldNotReportArrivingBodiesAsWithheld() {
         update(2 * OWN_BLOCKS);
         for (int i = 0; i < 10; i++) {
             nowMillis += Readiness.PATIENCE_MILLIS - 1;

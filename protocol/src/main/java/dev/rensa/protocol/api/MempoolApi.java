@@ -36,7 +36,7 @@ public interface MempoolApi {
     @Path("mempool/info")
     MempoolInfoView mempoolInfo();
 
-    /** What to pay to be mined in the next block, within 5 and within 20. */
+    /** Fee estimates for the next block, and for the next 5 and 20 blocks. */
     @GET
     @Path("fees")
     FeesView fees();

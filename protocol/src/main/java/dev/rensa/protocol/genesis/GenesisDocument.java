@@ -207,7 +207,7 @@ public record GenesisDocument(
         return Amount.ofMon(mon);
     }
 
-    /** Makes the value of a field; whatever is wrong with it blames that field. */
+    /** Converts a field's value and attributes any error to that field. */
     private static <T> T value(String path, Supplier<T> reading) {
         try {
             return reading.get();

@@ -60,7 +60,7 @@ final class GenesisJson {
         }
     }
 
-    /** The same refusal with the line of the value that it blames. */
+    /** Adds the line of the invalid value to an error. */
     static InvalidGenesisException withLine(String json, InvalidGenesisException e) {
         String pointer = e.pointer();
         int line = pointer == null ? 0 : lineOf(json, JsonPointer.compile(pointer));

@@ -54,7 +54,7 @@ public record Validators(List<PublicKey> keys) {
         return keys.get((int) (slot % keys.size()));
     }
 
-    /** The place of a key, −1 for one that is not a validator. */
+    /** The index of a key, −1 for one that is not a validator. */
     public int indexOf(PublicKey key) {
         return keys.indexOf(key);
     }
@@ -64,8 +64,8 @@ public record Validators(List<PublicKey> keys) {
     }
 
     /**
-     * What votes of these validators name as their epoch. It commits to the keys, so that votes cannot be presented as
-     * a quorum of another set.
+     * The epoch id in the votes of these validators. It commits to the keys, so that votes cannot be presented as a
+     * quorum of another set.
      *
      * @param number of the epoch, from 0
      */

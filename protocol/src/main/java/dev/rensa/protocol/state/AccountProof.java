@@ -75,7 +75,7 @@ public sealed interface AccountProof {
     /**
      * The account does not exist.
      *
-     * @param bucket all accounts that lie where it would
+     * @param bucket all accounts of the bucket that would contain it
      */
     record Absent(StateBucket bucket, List<Hash> statePath) implements AccountProof {
 

@@ -2,10 +2,10 @@ package dev.rensa.protocol.verdict;
 
 /** The party responsible for a rejection. It determines how the rejection is handled. */
 public enum Fault {
-    /** What was sent breaks a rule: never retry it, score the peer that sent it. */
+    /** The data breaks a rule. Never retry it, and penalise the peer that sent it. */
     SENDER,
-    /** What was sent may become valid once something else is known: keep it, ask for what is missing. */
+    /** The data may become valid later. Keep it and request what is missing. */
     TOO_EARLY,
-    /** We could not validate it, or it only meets one of our own limits: never blame the peer. */
+    /** This node could not validate the data, or reached one of its own limits. Never penalise the peer. */
     OURS
 }

@@ -29,7 +29,7 @@ class AccountProofViewTest {
             0);
 
     @Test
-    void shouldAnswerWithNothingWhatLeavesSomethingOut() throws JsonProcessingException {
+    void shouldRejectAnIncompleteProof() throws JsonProcessingException {
         String header = HexFormat.of().formatHex(TRUSTED.toBytes());
         String known = "\"address\":\"" + ASKED + "\",\"height\":" + INTERVAL + ",\"header\":\"" + header + "\"";
         String path = "\"statePath\":[]";

@@ -59,7 +59,7 @@ class SchnorrTest {
     }
 
     @Test
-    void shouldAnswerFalseAndNeverThrowForBytesFromAnybody() {
+    void shouldReturnFalseAndNeverThrowForUntrustedBytes() {
         Random random = new Random(42);
         byte[] message = new byte[32];
 

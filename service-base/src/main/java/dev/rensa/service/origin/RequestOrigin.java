@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
  */
 public record RequestOrigin(String address, String host, Optional<String> page, boolean forwarded) {
 
-    /** What proxies add to a request that they pass on (RFC 7239, RFC 9110, and what is usual), in lower case. */
+    /** The headers that proxies add (RFC 7239, RFC 9110 and common practice), in lower case. */
     private static final Set<String> FORWARDING = Set.of("forwarded", "via", "x-real-ip", "x-client-ip");
 
-    /** Of reverse proxies, and of the sidecars of service meshes. */
+    /** Header prefixes of reverse proxies and service mesh sidecars. */
     private static final List<String> FORWARDING_PREFIXES = List.of("x-forwarded-", "x-envoy-", "l5d-");
 
     private static final Pattern LOOPBACK_NAME =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class WorkLoopTest {
 
     @Test
-    void shouldGoOnAfterAStepThatFails() throws InterruptedException {
+    void shouldContinueAfterAStepThatFails() throws InterruptedException {
         CountDownLatch steps = new CountDownLatch(3);
 
         try (WorkLoop loop = new WorkLoop("test", Duration.ofMillis(1), Duration.ofSeconds(10), () -> {

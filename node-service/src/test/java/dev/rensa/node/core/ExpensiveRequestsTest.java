@@ -25,7 +25,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Requests for accounts take long: those for blocks do not wait behind them. */
-class DearQuestionsTest {
+class ExpensiveRequestsTest {
     private static final TestNetwork NETWORK = TestNetwork.ofAccounts(3, 3);
 
     @Test
