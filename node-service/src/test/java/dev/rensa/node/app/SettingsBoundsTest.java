@@ -18,13 +18,13 @@ class SettingsBoundsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            rensa.max-reorg-depth              | 0         | rensa.max-reorg-depth is 0 and must lie in 1 to
-            rensa.peer.port                    | 70000     | rensa.peer.port is 70,000 and must lie in 0 to 65,535
-            rensa.peer.max                     | 0         | rensa.peer.max is 0 and must lie in 1 to 10,000
-            rensa.discovery.interval           | 10ms      | rensa.discovery.interval is 10 ms and must lie in 1,000 to
-            rensa.mining.max-hashes-per-second | -1        | rensa.mining.max-hashes-per-second is -1 and must lie in 1 to
+            rensa.max-reorg-depth              | 0         | rensa.max-reorg-depth is 0 and must be in the range 1 to
+            rensa.peer.port                    | 70000     | rensa.peer.port is 70,000 and must be in the range 0 to 65,535
+            rensa.peer.max                     | 0         | rensa.peer.max is 0 and must be in the range 1 to 10,000
+            rensa.discovery.interval           | 10ms      | rensa.discovery.interval is 10 ms and must be in the range 1,000 to
+            rensa.mining.max-hashes-per-second | -1        | rensa.mining.max-hashes-per-second is -1 and must be in the range 1 to
             rensa.mining.heartbeat             | 0s        | rensa.mining.heartbeat is 0 ms
-            rensa.mempool.max-bytes            | 1000      | rensa.mempool.max-bytes is 1,000 and must lie in 1,048,576 to
+            rensa.mempool.max-bytes            | 1000      | rensa.mempool.max-bytes is 1,000 and must be in the range 1,048,576 to
             rensa.mempool.max-per-sender       | 0         | rensa.mempool.max-per-sender is 0
             rensa.mempool.max-nonce-gap        | -5        | rensa.mempool.max-nonce-gap is -5
             rensa.mempool.expiry               | 400000d   | rensa.mempool.expiry is

@@ -150,7 +150,7 @@ class ChainAuditTest {
     }
 
     enum Damage {
-        NO_HEAD("names no head") {
+        NO_HEAD("has no head") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.delete(Column.META, Ledger.HEAD_KEY);

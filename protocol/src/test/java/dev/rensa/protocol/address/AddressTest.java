@@ -63,14 +63,14 @@ class AddressTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87q | the checksum does not match; a character is mistyped
-            rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87N | the text mixes upper and lower case; an address is written in one of them
+            rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87N | the text mixes upper and lower case; an address must use only one of them
             rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87  | an address of this network has 63 characters, this text has 62
-            rns1plycb5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n | character 9 is `b`, which no address contains behind its prefix
-            rns1plycg5qvjtrp3qjf51fzl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n | character 22 is `1`, which no address contains behind its prefix
-            rns1plycg5qvjtrp3 qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87 | character 18 is U+0020, which no address contains
-            rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmuspéf87n | character 59 is U+00E9, which no address contains
+            rns1plycb5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n | character 9 is `b`, which is not allowed after the prefix of an address
+            rns1plycg5qvjtrp3qjf51fzl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n | character 22 is `1`, which is not allowed after the prefix of an address
+            rns1plycg5qvjtrp3 qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87 | character 18 is U+0020, which is not allowed in an address
+            rns1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmuspéf87n | character 59 is U+00E9, which is not allowed in an address
             bc1p0xlxvlhemja6c4dqv22uapctqupfhlxm9h8z3k2e72q4k9hcz7vqzk5jj0  | this address is of network `bc`, this network's addresses begin with `rns1p`
-            rnsplycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n  | the text has no separator `1` behind a network's prefix
+            rnsplycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n  | the text has no separator `1` after the network prefix
             1plycg5qvjtrp3qjf5f7zl382j9x6nrjz9sdhenvyxq8c3808qxmusp8f87n    | the text has no prefix before the separator `1`
             rns1                                                            | an address of this network has 63 characters, this text has 4
             ''                                                              | the address is empty
