@@ -1,4 +1,4 @@
-// Addresses: BIP-350 text of version 1 and a key of 32 bytes, behind the network's prefix.
+// Addresses: BIP-350 text of version 1 and a key of 32 bytes, after the network's prefix.
 import { fromHex, toNumber } from "./bytes.js";
 
 const symbols = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";

@@ -11,6 +11,11 @@ function age(millis) {
 }
 
 function write() {
+  for (const time of document.querySelectorAll("time[data-clock]")) {
+    const date = new Date(time.dateTime);
+    const today = date.toDateString() === new Date().toDateString();
+    time.textContent = date.toLocaleString(document.documentElement.lang, { dateStyle: today ? undefined : "medium", timeStyle: "short", hourCycle: "h23" });
+  }
   for (const time of document.querySelectorAll("time[data-age]")) {
     const text = age(Date.parse(time.dateTime));
     if (time.textContent !== text) {

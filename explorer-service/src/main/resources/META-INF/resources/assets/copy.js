@@ -1,4 +1,4 @@
-// A button behind each hash that people copy. Browsers allow it on this machine and over https only.
+// A button after each hash that people copy. Browsers allow it on this machine and over https only.
 export function offerCopies() {
   if (!navigator.clipboard) {
     return;

@@ -3,7 +3,7 @@ import { addressOf } from "./place.js";
 
 const silentMillis = 20000;
 const retryMillis = 3000;
-const kept = ["block", "tip", "reorganisation", "agreement", "node"];
+const kept = ["block", "tip", "reorganisation", "node"];
 
 const types = new Set(kept);
 const target = new EventTarget();

@@ -161,13 +161,13 @@ export class Forest {
           .attr("href", ({ block }) => addressOf(`block/${block.hash}`))
           .attr("transform", ({ x, y }) => `translate(${x},${y})`)
           .classed("arriving", !quiet);
-        link.append("title").text(({ block }) => `#${block.height} ${block.hash}`);
+        link.append("title");
         link.append("rect").attr("width", box.width).attr("height", box.height).attr("rx", 8);
         link.append("text").attr("class", "number").attr("x", box.width / 2).attr("y", 19).text(({ block }) => block.height.toLocaleString("en"));
         link.append("text").attr("class", "count").attr("x", box.width / 2).attr("y", 35).text(({ block }) => `${block.transactionCount} tx`);
         return link;
       })
-      .attr("aria-label", ({ block, colour }) => `${heads.block} ${block.height}${colour === "branch-0" ? "" : `, ${heads.stray}`}`)
+      .call((links) => links.select("title").text(({ block, colour }) => `${heads.block} ${block.height}${colour === "branch-0" ? "" : `, ${heads.stray}`}`))
       .call((links) => links.select("rect").attr("class", ({ colour }) => `block ${colour}`))
       .transition(glide)
       .attr("transform", ({ x, y }) => `translate(${x},${y})`);

@@ -3,29 +3,43 @@ import { on } from "./events.js";
 import { morph } from "./morph.js";
 
 // A block's events come close together; one fetch shows them all.
-const gatherMillis = 60;
+const gatherMillis = 250;
 const usualMillis = 5000;
 const leastMillis = 700;
+// The explorer learns the sizes of the mempools once per second.
+const mempoolMillis = 1200;
+const versionHeader = "Rensa-Page-Version";
 
 let fetching = false;
 let wanted = false;
 let lastMillis = 0;
 let timer;
 
+/** The page as the server last sent it; see PageChanges.java. */
+let known = { version: "none", lines: [] };
+
 function regions(root) {
-  return [...root.querySelectorAll("[data-live]")];
+  return [...root.querySelectorAll("[data-live]:not([data-live] *)")];
+}
+
+async function read(answer) {
+  const version = answer.headers.get(versionHeader);
+  if (!version) {
+    return answer.text();
+  }
+  const parts = await answer.json();
+  known = { version, lines: parts.flatMap((part) => (Array.isArray(part) ? known.lines.slice(part[0], part[0] + part[1]) : part)) };
+  return known.lines.join("\n");
 }
 
 async function fetchPage() {
-  const answer = await fetch(location.href, { headers: { Accept: "text/html" }, cache: "no-store" });
-  const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  if (document.querySelector("[data-retry]")) {
-    if (answer.ok) {
-      location.reload();
-    }
+  const answer = await fetch(location.href, { headers: { Accept: "text/html", [versionHeader]: known.version }, cache: "no-store" });
+  const page = new DOMParser().parseFromString(await read(answer), "text/html");
+  if (!answer.ok) {
     return;
   }
-  if (!answer.ok) {
+  if (document.querySelector("[data-retry]")) {
+    location.reload();
     return;
   }
   const ids = (root) => regions(root).map((region) => region.id).join();
@@ -37,9 +51,12 @@ async function fetchPage() {
     morph(region, page.getElementById(region.id));
   }
   document.dispatchEvent(new Event("refreshed"));
+  // A block is on its way to some nodes. Its arrival causes no event here.
+  wanted ||= document.querySelector("[data-unsettled]") !== null;
 }
 
 async function refresh() {
+  timer = undefined;
   if (fetching || document.visibilityState !== "visible") {
     wanted = true;
     return;
@@ -63,18 +80,17 @@ function every() {
   return Number(document.querySelector("[data-every]")?.dataset.every ?? 0);
 }
 
-/** Looks as soon as it may, for whoever knows that something changed. */
+/** Refreshes the page as soon as its rate limit permits. */
 export { soon as refreshSoon };
 
 function soon() {
-  clearTimeout(timer);
   const due = lastMillis + Math.max(leastMillis, every());
-  timer = setTimeout(refresh, Math.max(gatherMillis, due - Date.now()));
+  timer ??= setTimeout(refresh, Math.max(gatherMillis, due - Date.now()));
 }
 
 export function keepFresh() {
   const live = document.querySelector("[data-live], [data-retry]") !== null;
-  for (const type of ["connected", "block", "tip", "agreement", "node", "reorganisation"]) {
+  for (const type of ["connected", "block", "tip", "node", "reorganisation"]) {
     on(type, () => {
       if (live) {
         soon();
@@ -84,11 +100,14 @@ export function keepFresh() {
   if (!live) {
     return;
   }
+  if (document.querySelector("[data-payments]")) {
+    on("transaction", () => setTimeout(soon, mempoolMillis));
+  }
   setInterval(() => {
-    if (Date.now() - lastMillis >= (every() || usualMillis)) {
+    if (Date.now() - lastMillis >= usualMillis) {
       soon();
     }
-  }, Math.max(1000, Math.min(every() || usualMillis, usualMillis)));
+  }, usualMillis / 2);
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "visible") {
       soon();

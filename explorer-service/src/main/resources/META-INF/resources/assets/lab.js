@@ -1,8 +1,10 @@
-// The lab's orders. What is shown comes from the server; this only gives orders, tells what became of them, and looks soon.
+// Sends the lab's commands and reports their results. The server renders the state.
+import { command } from "./command.js";
+import * as doubleSpend from "./double-spend.js";
 import { refreshSoon } from "./fresh.js";
+import { NodeMap } from "./map.js";
 import { addressOf } from "./place.js";
 
-const pollMillis = 300;
 const report = document.getElementById("report");
 
 function tell(text, bad = false) {
@@ -19,19 +21,7 @@ function summary(answer) {
     : [`${report.dataset.done} (${answer.orders.length})${bridges}`, bridges !== ""];
 }
 
-async function order(method, path, body) {
-  const key = document.getElementById("admin-key").value;
-  const answer = await fetch(addressOf(`api/lab/${path}`), {
-    method,
-    headers: { "Content-Type": "application/json", ...(key && { "X-Rensa-Admin-Key": key }) },
-    body: body && JSON.stringify(body),
-  });
-  const said = await answer.json();
-  if (!answer.ok) {
-    throw new Error(said.detail ?? said.title);
-  }
-  return said;
-}
+const order = (method, path, body) => command(method, `lab/${path}`, body);
 
 async function doing(work) {
   tell(report.dataset.working);
@@ -83,28 +73,27 @@ document.addEventListener("refreshed", () => {
   }
 });
 
-async function settled() {
-  for (;;) {
-    const story = await (await fetch(addressOf("api/lab/story"), { cache: "no-store" })).json();
-    if (story.state !== "running") {
-      return story;
-    }
-    await new Promise((resolve) => setTimeout(resolve, pollMillis));
-  }
-}
-
-async function step(method, path, body) {
-  await doing(async () => {
-    await order(method, path, body);
-    refreshSoon();
-    const story = await settled();
-    return [story.problem ?? "", story.problem !== undefined];
+function step(work) {
+  return doing(async () => {
+    const { problem } = await work();
+    return [problem ?? "", problem !== undefined];
   });
 }
 
+function plan() {
+  const { confirmations, attackerBlocks } = document.getElementById("begin").elements;
+  return { honest: side("left"), attackers: side("right"), confirmations: number(confirmations), attackerBlocks: number(attackerBlocks) };
+}
+
+new NodeMap(document.getElementById("map"), {
+  faults: () => [...document.querySelectorAll("[data-heal]")].map(({ dataset }) => ({ from: dataset.a, to: dataset.b, state: dataset.heal })),
+  pressLink: ({ from, to, state }) => post("links", { a: from, b: to, [state === "whole" ? "cut" : "heal"]: true }),
+  pressNode: ({ id, miner }) => post("mining", { nodes: [id], action: miner === "on" ? "stop" : "start" }),
+}).follow();
+
 document.addEventListener("click", (event) => {
   const button = event.target.closest?.("button");
-  // One that does nothing at present keeps the focus of whoever just pressed it, which a disabled one would lose.
+  // aria-disabled keeps the focus on a button, which the disabled attribute would not.
   if (!button || button.getAttribute("aria-disabled") === "true") {
     return;
   }
@@ -119,10 +108,8 @@ document.addEventListener("click", (event) => {
     post("validators", { node: button.closest("tr").dataset.node, behaviour });
   } else if (a && b) {
     post("links", { a, b, heal: true });
-  } else if (story === "next") {
-    step("POST", "story/next");
-  } else if (story === "end") {
-    step("DELETE", "story");
+  } else if (story) {
+    step(() => doubleSpend[story](plan()));
   } else if (button.id === "share-of-b") {
     odds(`attackers=${side("right").join(",")}`);
   }
@@ -143,13 +130,8 @@ document.getElementById("link")?.addEventListener("submit", (event) => {
 
 document.getElementById("begin")?.addEventListener("submit", (event) => {
   event.preventDefault();
-  const { confirmations, attackerBlocks } = event.target.elements;
-  step("POST", "story", {
-    honest: side("left"),
-    attackers: side("right"),
-    confirmations: number(confirmations),
-    attackerBlocks: number(attackerBlocks),
-  });
+  step(() => doubleSpend.begin(plan()));
+  document.getElementById("story-main").focus();
 });
 
 const percent = new Intl.NumberFormat(document.documentElement.lang, { style: "percent", maximumSignificantDigits: 3 });

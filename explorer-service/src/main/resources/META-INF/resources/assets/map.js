@@ -1,189 +1,157 @@
-// Draws the map. d3 lays the nodes out; their places change only when nodes or links do, so that the picture stays calm.
+// Draws the nodes and their links from the page's #map-data. Nodes stand on a ring, so a cut link moves none of them.
+import { on } from "./events.js";
 import { calm } from "./theme.js";
-/* global d3 */
 
+/* global d3 */
 const travelMillis = 650;
 const mostTravellers = 150;
 const rememberedTransactions = 500;
-const branchColours = 5;
-const rounds = 320;
-const narrow = 500;
-// A scroll bar that comes or goes is no reason to lay everything out again: the picture scales.
-const slack = 24;
-const roomOfNode = 5200;
+const size = { width: 360, height: 250 };
+/** With more nodes, links have no handles, and names appear only under the pointer. */
+const mostNamed = 9;
+const mostLetters = 14;
+const icons = { whole: "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5", cut: "M-4.5 0H4.5M0 -4.5V4.5", slow: "M0 -4.5V0L3.5 2.5" };
 
-/** Node keys by the colour of their branch. */
-function branches(agreement) {
-  const colours = new Map();
-  agreement.branches.forEach((branch, i) => {
-    for (const node of branch.nodes) {
-      colours.set(node.nodeKey, { colour: `branch-${Math.min(i, branchColours - 1)}`, behind: node.behind });
-    }
+function placeOnRing(spots) {
+  const ordered = spots.toSorted((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+  const count = ordered.length;
+  const [across, up] = count === 1 ? [0, 0] : count > mostNamed ? [160, 108] : count <= 4 ? [140, 102] : [140, 86];
+  ordered.forEach((spot, i) => {
+    const turn = (2 * Math.PI * (i - (count % 2 ? 0 : 0.5))) / count;
+    spot.x = size.width / 2 + Math.sin(turn) * across;
+    spot.y = size.height / 2 - Math.cos(turn) * up + (count === 3 ? up / 4 : 0);
   });
-  return colours;
 }
 
-function toSpot(node, colours) {
-  const id = node.nodeKey ?? node.url;
-  const place = colours.get(id);
-  return {
-    id,
-    name: node.report?.name ?? new URL(node.url).host,
-    height: node.report?.height,
-    lost: !node.reachable,
-    behind: (place?.behind ?? 0) > 0,
-    colour: node.reachable && place ? place.colour : "branch-none",
-    trouble: node.trouble,
-  };
+/** Lets the pointer and the keyboard press SVG elements. */
+function asButtons(selection, press) {
+  selection
+    .attr("role", "button")
+    .attr("tabindex", 0)
+    .on("click", (_, datum) => press(datum))
+    .on("keydown", (event, datum) => {
+      if (event.key === "Enter" || event.key === " ") {
+        event.preventDefault();
+        press(datum);
+      }
+    });
 }
 
-export class Chart {
-  constructor(box) {
-    this.box = box;
+export class NodeMap {
+  /** `lab` makes the map a control: { faults(), pressLink(link), pressNode(spot) }. */
+  constructor(box, lab) {
     this.words = box.dataset;
-    this.svg = d3.select(box).append("svg");
+    this.lab = lab;
+    this.svg = d3.select(box).append("svg").attr("viewBox", `0 0 ${size.width} ${size.height}`);
     this.wires = this.svg.append("g");
+    this.handles = this.svg.append("g");
     this.travellers = this.svg.append("g").attr("aria-hidden", "true");
     this.spots = this.svg.append("g");
-    this.byId = new Map();
     this.seen = new Map();
-    this.shape = "";
-    new ResizeObserver(() => this.resized()).observe(box);
   }
 
-  /** Shows the nodes as they are now. */
-  show(nodes, links, agreement) {
-    const colours = branches(agreement);
-    const known = new Map(nodes.map((node) => [node.nodeKey ?? node.url, toSpot(node, colours)]));
-    this.links = links.filter((link) => known.has(link.from) && known.has(link.to));
-    for (const [id, spot] of known) {
-      const before = this.byId.get(id);
-      spot.x = before?.x;
-      spot.y = before?.y;
-    }
-    this.byId = known;
-    this.place();
-    if (this.width) {
-      this.draw();
-    }
+  /** Draws the map and keeps it current. */
+  follow() {
+    this.read();
+    document.addEventListener("refreshed", () => this.read());
+    on("transaction", (seen) => this.transactionSeen(seen));
+    on("arrival", (arrival) => this.blockArrived(arrival));
   }
 
-  resized() {
-    if (this.links && Math.abs(this.box.clientWidth - this.width) > slack) {
-      this.place();
-      this.draw();
-    }
-  }
-
-  place() {
-    const spots = [...this.byId.values()];
-    const seen = this.box.clientWidth;
-    const width = Math.abs(seen - this.width) <= slack ? this.width : seen;
-    if (width < 1) {
-      return;
-    }
-    const shape = [width, ...this.byId.keys(), ...this.links.map((link) => link.from + link.to)].join();
-    if (shape === this.shape) {
-      return;
-    }
-    this.shape = shape;
-    this.width = width;
-    const crowd = spots.length;
-    this.radius = crowd <= 10 ? 21 : crowd <= 25 ? 14 : 9;
-    // Each node needs its room, also where the picture is narrow.
-    this.high = Math.round(Math.max(Math.min(width * 0.52, 440), 270, (crowd * roomOfNode) / width));
-    this.edge = width < narrow ? 34 : 56;
-    this.svg.attr("viewBox", `0 0 ${width} ${this.high}`);
-    this.layOut(spots);
-  }
-
-  layOut(spots) {
-    const { width, high, radius } = this;
-    const room = Math.sqrt((width * high) / Math.max(spots.length, 1));
-    const order = [...spots].sort((one, other) => (one.id < other.id ? -1 : 1));
-    order.forEach((spot, i) => {
-      const turn = (2 * Math.PI * i) / order.length - Math.PI / 2;
-      spot.x = width / 2 + Math.cos(turn) * width * 0.3;
-      spot.y = high / 2 + Math.sin(turn) * high * 0.3;
-    });
-    d3.forceSimulation(order)
-      .force("link", d3.forceLink(this.links.map(({ from, to }) => ({ source: from, target: to }))).id((spot) => spot.id).distance(room).strength(0.05))
-      .force("charge", d3.forceManyBody().strength(-room * 3))
-      .force("x", d3.forceX(width / 2).strength(0.05 * (high / width)))
-      .force("y", d3.forceY(high / 2).strength(0.07))
-      .stop()
-      .tick(rounds);
-    this.fit(order);
-    d3.forceSimulation(order)
-      .force("collide", d3.forceCollide(radius + (order.length > 10 ? 19 : 30)).iterations(4))
-      .stop()
-      .tick(60);
-    for (const spot of order) {
-      spot.x = Math.min(Math.max(spot.x, this.edge), width - this.edge);
-      spot.y = Math.min(Math.max(spot.y, radius + 8), high - radius - 26);
-    }
-  }
-
-  /** Fills the picture, but draws few nodes no further apart than the eye follows. */
-  fit(spots) {
-    const fill = (key, from, to, most) => {
-      const [low, top] = d3.extent(spots, (spot) => spot[key]);
-      const wanted = Math.min(to - from, most);
-      const middle = (from + to) / 2;
-      const factor = top > low ? wanted / (top - low) : 1;
-      for (const spot of spots) {
-        spot[key] = middle + (spot[key] - (low + top) / 2) * factor;
+  read() {
+    const data = document.getElementById("map-data");
+    const spots = [...data.children].map(({ dataset }) => ({ ...dataset, name: dataset.name.replace(/^https?:\/\//, ""), lost: "lost" in dataset }));
+    placeOnRing(spots);
+    this.byId = new Map(spots.map((spot) => [spot.id, spot]));
+    this.crowded = spots.length > mostNamed;
+    this.radius = this.crowded ? Math.min(12, 290 / spots.length) : spots.length > 4 ? 18 : 24;
+    const connected = [...data.dataset.links.matchAll(/(\d+)-(\d+)/g)].map(([, from, to]) => ({ from: spots[from].id, to: spots[to].id, state: "whole" }));
+    const links = new Map();
+    for (const link of [...connected, ...(this.lab?.faults() ?? [])]) {
+      const [from, to] = [link.from, link.to].sort();
+      if (this.byId.has(from) && this.byId.has(to)) {
+        links.set(from + to, { key: from + to, from, to, state: link.state });
       }
-    };
-    const most = 170 * Math.max(2, Math.ceil(Math.sqrt(spots.length)));
-    fill("x", this.edge, this.width - this.edge, most * 1.3);
-    fill("y", this.radius + 12, this.high - this.radius - 30, most);
+    }
+    this.links = d3.sort(links.values(), (link) => link.key);
+    this.svg.classed("crowded", this.crowded);
+    this.drawLinks();
+    this.drawNodes();
   }
 
-  draw() {
-    const small = this.radius < 20;
-    const letters = this.width < narrow ? 9 : 14;
-    this.wires
-      .selectAll("line")
-      .data(this.links, (link) => link.from + link.to)
-      .join("line")
-      .attr("class", this.byId.size > 25 ? "wire crowded" : "wire")
-      .attr("x1", (link) => this.byId.get(link.from).x)
-      .attr("y1", (link) => this.byId.get(link.from).y)
-      .attr("x2", (link) => this.byId.get(link.to).x)
-      .attr("y2", (link) => this.byId.get(link.to).y);
+  /** A point of a link, from 0 at one end to 1 at the other. */
+  along({ from, to }, share) {
+    const [one, other] = [this.byId.get(from), this.byId.get(to)];
+    return `${one.x + (other.x - one.x) * share} ${one.y + (other.y - one.y) * share}`;
+  }
+
+  drawLinks() {
+    // The middles of diagonals coincide.
+    const at = this.byId.size > 3 ? 0.38 : 0.5;
+    const line = (link, from, to) => `M${this.along(link, from)}L${this.along(link, to)}`;
+    const wires = this.wires
+      .selectAll("g")
+      .data(this.links, (link) => link.key)
+      .join((enter) => enter.append("g").call((group) => ["reach", "wire"].forEach((name) => group.append("path").classed(name, true))))
+      .attr("class", (link) => link.state);
+    wires.select(".wire").attr("d", (link) => (link.state === "cut" ? line(link, 0, at - 0.15) + line(link, at + 0.15, 1) : line(link, 0, 1)));
+    if (!this.lab) {
+      return;
+    }
+    wires.on("click", (_, link) => this.lab.pressLink(link)).select(".reach").attr("d", (link) => line(link, 0, 1));
+    const handles = this.handles
+      .selectAll("g")
+      .data(this.crowded ? [] : this.links, (link) => link.key)
+      .join((enter) => enter.append("g").call((group) => ["title", "circle", "path"].forEach((name) => group.append(name))))
+      .attr("class", (link) => `handle ${link.state}`)
+      .attr("transform", (link) => `translate(${this.along(link, at)})`)
+      .call(asButtons, this.lab.pressLink);
+    handles.select("title").text(({ from, to, state }) => `${state === "whole" ? this.words.cut : this.words.restore}: ${[from, to].map((id) => this.byId.get(id).name).sort().join(" – ")}`);
+    handles.select("circle").attr("r", this.byId.size > 5 ? 8 : 13);
+    handles.select("path").attr("d", (link) => icons[link.state]);
+  }
+
+  drawNodes() {
     const spots = this.spots
-      .selectAll("a")
-      .data([...this.byId.values()], (spot) => spot.id)
+      .selectAll(".spot")
+      .data([...this.byId.values()], (spot) => spot.id + Boolean(spot.miner))
       .join((enter) => {
-        const spot = enter.append("a");
+        const spot = enter.append(this.lab ? "g" : "a");
         spot.append("title");
         spot.append("circle").classed("dot", true);
         spot.append("text").classed("height", true).attr("dy", 4);
         spot.append("text").classed("name", true);
+        const pause = spot.append("g").classed("pause", true);
+        pause.append("circle").attr("r", 9);
+        pause.append("path").attr("d", "M-2.5 -4V4M2.5 -4V4");
         return spot;
       })
-      .attr("href", (spot) => `#node-${spot.id}`)
-      .attr("class", (spot) => ["spot", spot.colour, spot.lost && "lost", spot.behind && "behind", small && "small"].filter(Boolean).join(" "))
+      .attr("class", (spot) => ["spot", spot.colour, spot.lost && "lost", spot.miner === "off" && "stopped"].filter(Boolean).join(" "))
       .attr("transform", (spot) => `translate(${spot.x},${spot.y})`);
-    spots.select("title").text((spot) => [spot.name, spot.height !== undefined && `${this.words.block} ${spot.height}`, spot.lost && `${this.words.lost}: ${spot.trouble ?? ""}`].filter(Boolean).join(" · "));
-    spots.select("circle").attr("r", this.radius);
-    spots.select(".height").text((spot) => (small || spot.height === undefined ? "" : spot.height));
-    spots.select(".name").attr("dy", this.radius + 18).text((spot) => (spot.name.length > letters ? `${spot.name.slice(0, letters - 1)}…` : spot.name));
+    if (this.lab) {
+      spots.filter((spot) => spot.miner).call(asButtons, this.lab.pressNode);
+    } else {
+      spots.attr("href", (spot) => `#node-${spot.id}`);
+    }
+    const action = { on: this.words.stop, off: this.words.start };
+    spots.select("title").text((spot) => [spot.name, spot.lost && this.words.lost, this.lab && action[spot.miner]].filter(Boolean).join(": "));
+    spots.select(".dot").attr("r", this.radius);
+    spots.select(".pause").attr("transform", `scale(${this.radius / 24}) translate(23 -8)`);
+    spots.select(".height").text((spot) => (this.crowded ? "" : spot.height));
+    spots
+      .select(".name")
+      .attr("dy", (spot) => (spot.y < size.height / 2 - 1 === this.crowded ? this.radius + 16 : -this.radius - 8))
+      .text(({ name }) => (name.length > mostLetters ? `${name.slice(0, mostLetters - 1)}…` : name));
   }
 
   /** A node has a block now: it came along a link, or was found there. */
-  blockArrived({ node, from, height }) {
+  blockArrived({ node, from }) {
     const spot = this.byId.get(node);
     if (!spot) {
       return;
     }
     const source = this.byId.get(from);
-    this.travel(source, spot, "block", 6, () => {
-      spot.height = Math.max(spot.height ?? 0, height);
-      this.draw();
-      this.pulse(spot, "block", this.radius);
-    });
+    this.travel(source, spot, "block", 6, () => this.pulse(spot, "block", this.radius));
   }
 
   /** A node knows a transaction now; it came from the neighbour that heard of it last before. */
@@ -198,7 +166,7 @@ export class Chart {
     if (this.seen.size > rememberedTransactions) {
       this.seen.delete(this.seen.keys().next().value);
     }
-    this.travel(this.byId.get(source), spot, "transaction", 3.5, () => this.pulse(spot, "transaction", this.radius));
+    this.travel(this.byId.get(source), spot, "transaction", 3.5, () => source || this.pulse(spot, "transaction", this.radius));
   }
 
   travel(source, spot, kind, size, arrived) {

@@ -1,44 +1,24 @@
-// The map: nodes in the colours of their branches, their links, and what travels along them.
-import { on } from "./events.js";
-import { Chart } from "./map.js";
-import { addressOf } from "./place.js";
+// The first page: the map, and the button for sample payments.
+import { command } from "./command.js";
+import { refreshSoon } from "./fresh.js";
+import { NodeMap } from "./map.js";
 
-const everyMillis = 5000;
-const gatherMillis = 300;
+const refused = document.getElementById("refused");
 
-const map = new Chart(document.getElementById("map"));
-let asked = 0;
-
-async function read(path) {
-  const answer = await fetch(addressOf(path), { cache: "no-store" });
-  if (!answer.ok) {
-    throw new Error(`${path}: ${answer.status}`);
-  }
-  return answer.json();
-}
-
-async function look() {
-  if (document.visibilityState !== "visible") {
-    return;
-  }
+async function switchTraffic() {
   try {
-    const [nodes, links, agreement] = await Promise.all(["api/nodes", "api/links", "api/agreement"].map(read));
-    map.show(nodes, links, agreement);
-  } catch {
-    // The stream of events says whether the explorer is there; the next look asks again.
+    await command(document.getElementById("generate").dataset.method, "traffic");
+    refused.hidden = true;
+  } catch (failure) {
+    refused.hidden = false;
+    refused.querySelector("p").textContent = failure.message;
   }
+  refreshSoon();
 }
 
-function lookSoon() {
-  clearTimeout(asked);
-  asked = setTimeout(look, gatherMillis);
-}
-
-look();
-setInterval(look, everyMillis);
-document.addEventListener("visibilitychange", lookSoon);
-for (const type of ["connected", "agreement", "node", "reorganisation", "tip"]) {
-  on(type, lookSoon);
-}
-on("arrival", (arrival) => map.blockArrived(arrival));
-on("transaction", (seen) => map.transactionSeen(seen));
+new NodeMap(document.getElementById("map")).follow();
+document.getElementById("traffic").addEventListener("click", ({ target }) => target.id === "generate" && switchTraffic());
+refused.addEventListener("submit", (event) => {
+  event.preventDefault();
+  switchTraffic();
+});

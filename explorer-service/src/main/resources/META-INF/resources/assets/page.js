@@ -2,10 +2,14 @@
 import { keepAges } from "./ages.js";
 import { offerCopies } from "./copy.js";
 import { keepFresh } from "./fresh.js";
+import { showOwnNames } from "./names.js";
+import { offerSuggestions } from "./search.js";
 import { offerThemes } from "./theme.js";
 
 offerThemes();
 offerCopies();
+offerSuggestions();
+showOwnNames();
 keepAges();
 keepFresh();
 

@@ -4,8 +4,8 @@ import { Forest } from "./forest.js";
 import { addressOf } from "./place.js";
 import { momentNow, momentOf, sorted, storyOf, storyOfReplay } from "./story.js";
 
-const gatherMillis = 120;
-const everyMillis = 5000;
+/** Heights that are read again while the chain only grows. */
+const newestHeights = 3;
 const frameMillis = 80;
 const noticeMillis = 12000;
 const pastMillis = 3 * 3600 * 1000;
@@ -32,7 +32,9 @@ let past;
 /** The moment that is shown, null for the present. */
 let shown = Number(new URLSearchParams(location.search).get("at")) || null;
 let playing = false;
-let asked;
+/** The blocks and flags that the server had drawn when the tree was last read. */
+let drawn;
+let looking = Promise.resolve();
 
 async function read(path) {
   const answer = await fetch(addressOf(path), { cache: "no-store" });
@@ -43,7 +45,8 @@ async function read(path) {
 }
 
 function span() {
-  return { from: story[0]?.at ?? Date.now(), to: Date.now() };
+  // The time of block 0 is that of the genesis document, which may be years before the network started.
+  return { from: story.find((event) => event.block?.height !== 0)?.at ?? Date.now(), to: Date.now() };
 }
 
 function draw(jump) {
@@ -58,9 +61,30 @@ function draw(jump) {
   now.setAttribute("aria-pressed", String(shown === null));
 }
 
+/** Reads the newest blocks alone. Returns false if they do not continue the tree, or if some node is elsewhere. */
+async function extend() {
+  const newest = await read(`api/tree?heights=${newestHeights}`);
+  const lowest = newest.blocks.at(-1)?.height;
+  const older = tree.blocks.filter(({ height }) => height < lowest && height >= newest.lowestHeight).map((block) => ({ ...block, heads: [] }));
+  const blocks = [...newest.blocks, ...older];
+  const heads = (part) => [...momentNow(part).heads.keys()].sort().join();
+  const fits = heads(newest) === heads(tree) && newest.blocks.every(({ parent }) => blocks.some(({ hash }) => hash === parent));
+  if (fits) {
+    tree = { ...newest, blocks };
+  }
+  return fits;
+}
+
 async function look() {
+  const state = $("drawing").textContent + $("verdict").className;
+  if (state === drawn) {
+    return;
+  }
   try {
-    [tree, nodes] = await Promise.all(["api/tree", "api/nodes"].map(read));
+    if (!tree || $("verdict").dataset.state !== "one" || !(await extend())) {
+      [tree, nodes] = await Promise.all(["api/tree", "api/nodes"].map(read));
+    }
+    drawn = state;
     recent = storyOf(tree, nodes);
     story = past ? sorted([...past, ...recent]) : recent;
   } catch {
@@ -122,8 +146,8 @@ async function recall() {
 }
 
 function lookSoon() {
-  clearTimeout(asked);
-  asked = setTimeout(look, gatherMillis);
+  looking = looking.then(look);
+  return looking;
 }
 
 function remember() {
@@ -178,8 +202,5 @@ on("reorganisation", ({ name, depth }) => {
   change.textContent = change.dataset.text.replace("%name", name).replace("%depth", depth);
   setTimeout(() => (change.textContent = ""), noticeMillis);
 });
-for (const type of ["connected", "block", "tip", "agreement", "node", "reorganisation", "arrival"]) {
-  on(type, lookSoon);
-}
-look().then(() => (shown === null ? null : recall().then(() => draw(true))));
-setInterval(look, everyMillis);
+document.addEventListener("refreshed", lookSoon);
+lookSoon().then(() => (shown === null ? null : recall().then(() => draw(true))));

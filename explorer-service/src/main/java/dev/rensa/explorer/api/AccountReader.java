@@ -33,11 +33,13 @@ public class AccountReader {
     private final AccountHistory history;
     private final ChainQueries queries;
     private final ChainReader chain;
+    private final NodeQueries nodes;
 
-    AccountReader(AccountHistory history, ChainQueries queries, ChainReader chain) {
+    AccountReader(AccountHistory history, ChainQueries queries, ChainReader chain, NodeQueries nodes) {
         this.history = history;
         this.queries = queries;
         this.chain = chain;
+        this.nodes = nodes;
     }
 
     /**
@@ -56,7 +58,13 @@ public class AccountReader {
                 page.entries().size() < PAGE ? null : Long.toString(page.last()));
     }
 
-    private static long place(String after) {
+/** The waiting transactions of an account, incoming ones first; none if no node answers. */
+public List<TransactionInfo> pending(String address) {
+String checked = chain.requireAddress(address);
+try { return nodes.waitingOf(checked).reversed().stream().limit(PAGE).toList(); } catch (ProblemException e) { return List.of(); }
+}
+
+private static long place(String after) {
         if (!PLACE.matcher(after).matches()) {
             throw ProblemException.badRequest(
                     "invalid-height",
@@ -91,19 +99,24 @@ public class AccountReader {
      *
      * @param points 2 to 1,000
      */
-    public BalancesInfo balances(String address, int points) {
+    public BalancesInfo balances(String address, int points) { return balances(address, points, true); }
+
+/** The same from the block before the first change. The genesis may be years older than block 1. */
+public BalancesInfo balancesSinceFirstChange(String address, int points) { return balances(address, points, false); }
+
+private BalancesInfo balances(String address, int points, boolean fromGenesis) {
         IndexCursor cursor = chain.cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         String text = new Address(cursor.genesis().addressPrefix(), key).toString();
         return history.account(key, MAX_STEPS)
-                .map(account -> new BalancesInfo(text, account.height(), account.whole(), series(account, key, points)))
+                .map(account -> new BalancesInfo(text, account.height(), account.whole(), series(account, key, points, fromGenesis)))
                 .orElseGet(() -> new BalancesInfo(text, chain.tipHeight(), true, List.of()));
     }
 
-    private List<PointInfo> series(AccountHistory.Account account, PublicKey key, int points) {
+    private List<PointInfo> series(AccountHistory.Account account, PublicKey key, int points, boolean fromGenesis) {
         List<PointInfo> down = new ArrayList<>();
         long balance = account.state().balance();
-        tip(account.height(), balance, down);
+        addPoint(account.height(), balance, down);
         long lowest = Long.MAX_VALUE;
         for (AccountEntry entry : account.entries()) {
             if (entry.height() < lowest) {
@@ -114,21 +127,15 @@ public class AccountReader {
             }
             balance -= entry.changeOf(key);
         }
-        if (account.whole()) {
-            start(balance, down);
+        long start = account.entries().isEmpty() ? 1 : lowest - 1;
+if (account.whole() && fromGenesis) { addPoint(0, balance, down); } else if (account.whole() && start > 0 && start < account.height()) { addPoint(start, balance, down);
         }
         return thinned(down.reversed(), points);
     }
 
-    private void tip(long height, long balance, List<PointInfo> down) {
-        queries.blockAt(height).ifPresent(tip -> down.add(point(tip, balance)));
-    }
+    private void addPoint(long height, long balance, List<PointInfo> down) { queries.blockAt(height).ifPresent(block -> down.add(point(block, balance))); }
 
-    private void start(long balance, List<PointInfo> down) {
-        queries.blockAt(0).ifPresent(block0 -> down.add(point(block0, balance)));
-    }
-
-    private static PointInfo point(IndexedBlock block, long balance) {
+private static PointInfo point(IndexedBlock block, long balance) {
         return new PointInfo(block.height(), block.header().timestampMillis(), balance);
     }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The keys whose addresses begin with a text: behind prefix and version, each character of an address is five bits of the
+ * The keys whose addresses begin with a text: after prefix and version, each character of an address is five bits of the
  * key (BIP-173).
  *
  * @param lowest the first of these keys
@@ -14,10 +14,10 @@ import java.util.Optional;
  */
 record AddressPrefix(PublicKey lowest, PublicKey highest) {
 
-    /** Characters of the key that must be given: 20 bits find a handful among a million accounts. */
-    private static final int LEAST_CHARACTERS = 4;
+    /** Characters of the key that must be given: as many as a shortened address shows. */
+    private static final int LEAST_CHARACTERS = 3;
 
-    /** Characters that the key has in an address; what is behind them is the checksum. */
+    /** Characters that the key has in an address; the checksum follows them. */
     private static final int KEY_CHARACTERS = 52;
 
     private static final int BITS = 5;

@@ -52,7 +52,7 @@ class AdminGuard {
             throw ProblemException.forbidden(
                     "admin-key-required",
                     "This call needs an admin key, and this explorer has none (rensa.explorer.admin-key): it answers on"
-                            + " the explorer's own machine alone, and nobody through a proxy.");
+                            + " the explorer's own machine only, and not through a proxy.");
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Who may make administrative calls.
  *
- * @param key whoever has it; without one whoever is on this machine
+ * @param key required of callers; without one only local callers are accepted
  * @param allowedHosts names beside this machine's own under which clients of this machine may call, in lower case
  */
 public record AdminSettings(Optional<String> key, Set<String> allowedHosts) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     blocks) or {@code split} (chains that exclude each other)
  * @param sinceMillis since when, milliseconds since 1970-01-01 UTC
  * @param lastCommon the highest block on every node's chain, absent when no node says where it is
- * @param depth blocks of the best chain behind the last common one
+ * @param depth blocks of the best chain after the last common one
  * @param branches best first by the fork choice
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -29,7 +29,7 @@ public record AgreementInfo(
      * A chain that at least one node has.
      *
      * @param work cumulative, a decimal number
-     * @param workSinceCommon work of its blocks behind the last common one; absent when that is not known
+     * @param workSinceCommon work of its blocks after the last common one; absent when that is not known
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record BranchInfo(

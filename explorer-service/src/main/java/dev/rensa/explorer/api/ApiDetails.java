@@ -82,11 +82,12 @@ public final class ApiDetails implements OASFilter {
         }
         if (path.equals("/api/tx")) {
             fails(operation, 409, "The node knows the transaction, or another one in its place.");
-            fails(operation, 422, "A rule of the network speaks against the transaction.");
-            fails(operation, 429, "The sender has as many transactions waiting as may be.");
+            fails(operation, 422, "The transaction violates a rule of the network.");
+            fails(operation, 429, "The sender has too many waiting transactions.");
         }
-        if (changes && path.startsWith("/api/lab")) {
-            fails(operation, 409, "The order does not fit what is so at present.");
+        if (method == PathItem.HttpMethod.POST && path.equals("/api/traffic")) { fails(operation, 409, "This network has no test coins."); }
+if (changes && path.startsWith("/api/lab")) {
+            fails(operation, 409, "The command conflicts with the current state.");
         }
         if (operation.getRequestBody() != null) {
             fails(operation, 413, "The body is too large.");

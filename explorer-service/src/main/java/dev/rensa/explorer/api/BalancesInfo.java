@@ -12,7 +12,7 @@ import java.util.List;
 public record BalancesInfo(String address, long height, boolean whole, List<PointInfo> points) {
 
     /**
-     * A balance behind a block.
+     * A balance after a block.
      *
      * @param timestampMillis time of that block, milliseconds since 1970-01-01 UTC
      * @param balance in mon

@@ -22,7 +22,7 @@ final class Cached {
                 .build();
     }
 
-    /** An answer that holds as long as the tip does: whoever has it asks whether that is still so. */
+    /** An answer that holds as long as the tip does: clients revalidate it. */
     static Response whileTip(Request request, String tip, Supplier<Object> answer) {
         EntityTag tag = new EntityTag(tip, true);
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);

@@ -201,7 +201,7 @@ public class ChainReader {
                 .filter(transaction -> transaction.concerns(key))
                 .orElseThrow(() -> ProblemException.notFound(
                         "unknown-transaction",
-                        "Transaction " + id + ", behind which the page should begin, is not in this account's history;"
+                        "Transaction " + id + ", after which the page should begin, is not in this account's history;"
                                 + " a reorganisation may have taken it back. Begin at the first page."));
     }
 
@@ -227,7 +227,7 @@ public class ChainReader {
     private Block strayBlock(BlockHash hash) {
         return nodes.block(hash)
                 .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers", "No node that can be reached gives out block " + hash + " at the moment."));
+                        "no-node-answers", "No reachable node provides block " + hash + " at the moment."));
     }
 
     private static void requireWithin(int start, int count) {

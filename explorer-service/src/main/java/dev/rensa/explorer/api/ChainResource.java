@@ -129,7 +129,7 @@ public class ChainResource {
         return chain.transactionsOf(address, null);
     }
 
-    /** The next 25, behind the last one of the page before. */
+    /** The next 25, after the last one of the page before. */
     @GET
     @Path("address/{address}/txs/chain/{last}")
     public List<TransactionInfo> transactionsOf(@PathParam("address") String address, @PathParam("last") String last) {

@@ -35,8 +35,8 @@ public class EventsResource {
     }
 
     /**
-     * Server-sent events: {@code block} (the first node has it), {@code head} (a node has another one), {@code tip} (the index has come on),
-     * {@code reorganisation}, {@code agreement} and {@code node}. Whoever comes back with {@code Last-Event-ID} gets what
+     * Server-sent events: {@code block} (the first node has it), {@code head} (a node has another one), {@code tip} (the index has advanced),
+     * {@code reorganisation}, {@code agreement} and {@code node}. A client that reconnects with {@code Last-Event-ID} gets what
      * was missed, or a {@code gap}.
      *
      * <p>Two kinds more are told only to those who name them, and never again: {@code arrival} (one node has a block now) and

@@ -60,7 +60,7 @@ public final class ExplorerOperations extends OperationNames implements OASFilte
             Map.entry("GET /api/series", "getSeries"),
             Map.entry("GET /api/stats", "getStatistics"),
             Map.entry("GET /api/status", "getStatus"),
-            Map.entry("GET /api/tree", "getTree"),
+            Map.entry("GET /api/traffic", "getTraffic"), Map.entry("POST /api/traffic", "startTraffic"), Map.entry("DELETE /api/traffic", "stopTraffic"), Map.entry("GET /api/tree", "getTree"),
             Map.entry("POST /api/tx", "submitTransaction"),
             Map.entry("GET /api/tx/{id}", "getTransaction"),
             Map.entry("GET /api/tx/{id}/hex", "getTransactionHex"),

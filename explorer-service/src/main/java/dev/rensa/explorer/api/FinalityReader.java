@@ -43,7 +43,7 @@ public class FinalityReader {
         return find(chain.block(hashText))
                 .orElseThrow(() -> ProblemException.notFound(
                         "unknown-finality",
-                        "No node that can be reached tells how block " + hashText
+                        "No reachable node reports how block " + hashText
                                 + " became final. Nobody voted for block 0."));
     }
 
@@ -123,7 +123,7 @@ public class FinalityReader {
         return nodes.receipt(id)
                 .orElseThrow(() -> ProblemException.notFound(
                         "no-receipt",
-                        "No node that can be reached has a receipt for transaction " + id
+                        "No reachable node has a receipt for transaction " + id
                                 + ": it is not final yet, or the proof has not arrived. Ask again."));
     }
 }

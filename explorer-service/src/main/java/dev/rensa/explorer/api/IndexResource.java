@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** The index itself: how far it is, and building it anew. */
+/** The index itself: how far it is, and rebuilding it. */
 @Path("/api/index")
 @Produces(MediaType.APPLICATION_JSON)
 public class IndexResource {
@@ -26,13 +26,13 @@ public class IndexResource {
         this.guard = guard;
     }
 
-    /** How far the index is, and how fast it comes on. */
+    /** How far the index is, and how fast it advances. */
     @GET
     public StatusInfo.IndexInfo index() {
         return network.index();
     }
 
-    /** Throws the index away and builds it anew from the nodes. An administrative call. */
+    /** Throws the index away and rebuilds it from the nodes. An administrative call. */
     @POST
     @Path("rebuild")
     @APIResponseSchema(value = StatusInfo.IndexInfo.class, responseCode = "202")

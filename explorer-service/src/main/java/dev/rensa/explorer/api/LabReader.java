@@ -192,7 +192,7 @@ public class LabReader {
     static void requireApart(List<NodeView> left, List<NodeView> right) {
         Set<String> keys = left.stream().map(NodeView::identity).collect(Collectors.toSet());
         if (right.stream().anyMatch(node -> keys.contains(node.identity()))) {
-            throw ProblemException.badRequest("not-apart", "A node stands in both groups.");
+            throw ProblemException.badRequest("not-apart", "A node is in both groups.");
         }
     }
 

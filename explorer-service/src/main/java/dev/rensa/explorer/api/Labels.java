@@ -24,8 +24,11 @@ public final class Labels {
         return byAddress.get(address);
     }
 
-    /** Names in which a text occurs, in whatever case, with their addresses. */
-    List<Map.Entry<String, String>> find(String text) {
+    /** All names by address. */
+Map<String, String> byAddress() { return Map.copyOf(byAddress); }
+
+/** Names that contain a text, in any case, with their addresses. */
+List<Map.Entry<String, String>> find(String text) {
         String wanted = text.toLowerCase(Locale.ROOT);
         return byLabel.entrySet().stream()
                 .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).contains(wanted))

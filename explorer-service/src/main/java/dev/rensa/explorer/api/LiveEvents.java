@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells events to whoever listens, and keeps the last ones for clients that come back. Publishing never waits: a client
+ * Sends events to all clients, and keeps the last ones for clients that come back. Publishing never waits: a client
  * that takes nothing is cut off, and comes back with the id of what it saw last.
  */
 public final class LiveEvents {
@@ -125,7 +125,7 @@ public final class LiveEvents {
         synchronized (this) {
             if (clients.size() >= MAX_CLIENTS) {
                 throw ProblemException.unavailable(
-                        "too-many-clients", "As many clients listen as may: " + MAX_CLIENTS + ". Try again later.");
+                        "too-many-clients", "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later.");
             }
         }
         return Multi.createFrom()

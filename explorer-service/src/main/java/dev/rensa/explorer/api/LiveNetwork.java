@@ -66,7 +66,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
      * A node came or went.
      *
      * @param state {@code reachable}, {@code restarted}, {@code moved} (it answers at another address), {@code reset} (its
-     *     chain began anew) or {@code lost}
+     *     chain began again) or {@code lost}
      * @param trouble why it cannot be reached
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -196,7 +196,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         recorder.told(name, events.publish(name, data));
     }
 
-    /** The index has come on. */
+    /** The index has advanced. */
     public void indexed(long height, String hash) {
         events.publish("tip", new TipEvent(height, hash));
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api;
 
+import java.util.stream.Stream;
 import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
@@ -76,12 +77,18 @@ public class NodeQueries {
         return told(firstAnswer(client -> Optional.of(client.mempool(order, LONG_MEMPOOL_PAGE))));
     }
 
-    /** What an account has sent and waits at the best node. */
-    List<TransactionInfo> waitingOf(String address) {
-        return told(firstAnswer(client -> Optional.of(client.mempoolOf(address))));
-    }
+    /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
+List<TransactionInfo> waitingIfKnown() {
+return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream().flatMap(answer -> answer.value().transactions().stream()).map(Views::told).toList();
+}
 
-    private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
+/** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
+List<TransactionInfo> waitingOf(String address) {
+List<TransactionInfo> sent = told(firstAnswer(client -> Optional.of(client.mempoolOf(address))));
+return Stream.concat(sent.stream(), waitingIfKnown().stream().filter(waiting -> address.equals(waiting.recipient()) && !address.equals(waiting.sender()))).toList();
+}
+
+private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
         return answer.orElseThrow(NodeQueries::nobody).value().transactions().stream()
                 .map(Views::told)
                 .toList();
@@ -120,7 +127,7 @@ public class NodeQueries {
             } catch (NodeRefusalException e) {
                 throw ProblemException.of(e.problem());
             } catch (NodeTroubleException e) {
-                // The same bytes may be given to another node: a transaction is mined once, whoever has it.
+                // The same bytes may be given to another node: a transaction is mined only once.
             }
         }
         throw nobody();
@@ -128,7 +135,7 @@ public class NodeQueries {
 
     private static ProblemException nobody() {
         return ProblemException.unavailable(
-                "no-node-answers", "This is a node's to answer, and no node can be reached; /api/nodes says why.");
+                "no-node-answers", "This call needs a node, and no node can be reached; /api/nodes says why.");
     }
 
     private <T> Optional<Answer<T>> firstAnswer(Question<T> question) {

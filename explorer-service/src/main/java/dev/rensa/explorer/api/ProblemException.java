@@ -45,7 +45,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(CONFLICT, code, detail);
     }
 
-    /** It may be answered later, once {@code detail} is mended. */
+    /** It may be answered later, once {@code detail} is fixed. */
     static ProblemException unavailable(String code, String detail) {
         return new ProblemException(UNAVAILABLE, code, detail);
     }

@@ -105,11 +105,11 @@ public final class ProblemMapper {
     /** A mistake of ours: told apart from the caller's, and logged with its trace. */
     @ServerExceptionMapper
     public Response failed(RuntimeException failed) {
-        LOG.error("A request met a mistake in the explorer", failed);
+        LOG.error("Internal error while handling a request", failed);
         return answer(Problem.of(
                 INTERNAL,
                 "internal-error",
-                "The explorer made a mistake; its log holds the details. Please report it."));
+                "An internal error occurred. The explorer's log has the details. Please report it."));
     }
 
     private static Response answer(Problem problem) {

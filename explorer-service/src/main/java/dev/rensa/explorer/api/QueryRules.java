@@ -16,7 +16,7 @@ public final class QueryRules {
             "attackers",
             "blocks",
             "from",
-            "lang",
+            "heights", "lang",
             "limit",
             "points",
             "q",

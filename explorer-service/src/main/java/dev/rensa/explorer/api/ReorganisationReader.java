@@ -36,7 +36,7 @@ public class ReorganisationReader {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
                 throw ProblemException.badRequest(
-                        "invalid-cursor", "after is `next` of the page before, and nothing else.");
+                        "invalid-cursor", "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             node = cursor.group(2);

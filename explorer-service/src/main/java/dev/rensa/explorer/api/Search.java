@@ -1,5 +1,13 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.protocol.crypto.TransactionId;
+import java.util.Map;
+import dev.rensa.explorer.tree.TreeKeeper;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import dev.rensa.explorer.passport.PassportBook;
+import java.util.stream.Stream;
 import dev.rensa.explorer.api.SearchInfo.Match;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexCursor;
@@ -30,18 +38,33 @@ public class Search {
     private static final int MIN_PREFIX_DIGITS = 4;
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{" + MIN_PREFIX_DIGITS + ",64}");
-    private static final Pattern HEIGHT = Pattern.compile("[0-9]{1,18}");
+    
+/** Rows that are read to find the one whose end matches too. */
+private static final int MAX_CANDIDATES = 1_000;
+
+/** Characters of an address after the network's prefix. */
+private static final int ADDRESS_CHARACTERS = 60;
+
+private static final int HASH_DIGITS = 64;
 
     private final ChainQueries queries;
     private final NodeDirectory directory;
     private final ChainReader chain;
     private final Labels labels;
+    private final AddressNames names;
+    private final TreeKeeper tree;
+    private final PassportBook passports;
+    private final NodeQueries nodes;
 
-    Search(ChainQueries queries, NodeDirectory directory, ChainReader chain, Labels labels) {
+    Search(ChainQueries queries, NodeDirectory directory, ChainReader chain, Labels labels, AddressNames names, TreeKeeper tree, PassportBook passports, NodeQueries nodes) {
         this.queries = queries;
         this.directory = directory;
         this.chain = chain;
         this.labels = labels;
+        this.names = names;
+        this.tree = tree;
+        this.passports = passports;
+        this.nodes = nodes;
     }
 
     /** Everything that the query may mean; an empty list if nothing fits. */
@@ -58,68 +81,69 @@ public class Search {
                     "A query has at most " + MAX_QUERY_CHARACTERS + " characters, this one has " + query.length()
                             + ".");
         }
-        IndexCursor cursor = chain.cursor();
-        String lower = query.toLowerCase(Locale.ROOT);
-        List<Match> matches = new ArrayList<>();
-        findHeight(lower, matches);
-        findAccount(query, cursor, matches);
-        findPrefix(lower, matches);
-        findLabels(lower, matches);
-        findNodes(lower, matches);
-        return new SearchInfo(query, matches.stream().limit(MAX_RESULTS).toList());
-    }
+        String prefix = chain.cursor().genesis().addressPrefix();
+SearchTerm term = SearchTerm.of(query);
+List<Match> matches = new ArrayList<>();
+term.height().flatMap(queries::blockAt).ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
+Map<String, String> named = names.now();
+Optional<String> fault = addressFault(term, prefix);
+(fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet())).forEach(address -> matches.add(account(address, named.getOrDefault(address, address))));
+if (HEX.matcher(term.head()).matches()) {
+blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
+transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
+}
+labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
+findNodes(term, matches);
+new TreeMap<>(named).forEach((address, name) -> { if (term.occursIn(name)) { matches.add(account(address, name)); } });
+// One character may be missing from an address that was meant to be complete.
+boolean mistyped = matches.isEmpty() && term.head().startsWith(prefix + "1") && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
+return new SearchInfo(query, matches.stream().distinct().limit(MAX_RESULTS).toList(), mistyped ? fault.orElse(null) : null);
+}
 
-    private void findHeight(String query, List<Match> matches) {
-        if (HEIGHT.matcher(query).matches()) {
-            queries.blockAt(Long.parseLong(query))
-                    .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
-        }
-    }
+private static Optional<String> addressFault(SearchTerm term, String prefix) {
+try {
+Address.parse(term.head(), prefix);
+return Optional.empty();
+} catch (InvalidAddressException e) { return Optional.of(String.valueOf(e.getMessage())); }
+}
 
-    private void findAccount(String query, IndexCursor cursor, List<Match> matches) {
-        String prefix = cursor.genesis().addressPrefix();
-        try {
-            matches.add(account(Address.parse(query, prefix).toString()));
-        } catch (InvalidAddressException e) {
-            // Then it may be the beginning of one, or something else, or nothing.
-            AddressPrefix.parse(query, prefix)
-                    .ifPresent(range -> queries.accountsBetween(range.lowest(), range.highest(), MAX_RESULTS)
-                            .forEach(key -> matches.add(account(new Address(prefix, key).toString()))));
-        }
-    }
+private Stream<String> addresses(SearchTerm term, String prefix, Set<String> named) {
+return AddressPrefix.parse(term.head(), prefix).stream().flatMap(range -> {
+List<String> known = Stream.concat(named.stream(), queries.accountsBetween(range.lowest(), range.highest(), candidates(term)).stream().map(key -> new Address(prefix, key).toString())).filter(term::matches).toList();
+return known.isEmpty() && !term.tail().isEmpty() ? nodes.waitingIfKnown().stream().map(TransactionInfo::recipient).filter(term::matches) : known.stream();
+});
+}
 
-    private void findLabels(String query, List<Match> matches) {
-        labels.find(query)
-                .forEach(found -> matches.add(
-                        new Match("account", found.getValue(), found.getKey(), "/address/" + found.getValue())));
-    }
+/** Blocks of the best chain, then recent ones of all branches. */
+private Stream<Match> blocks(SearchTerm term) {
+return Stream.concat(
+queries.blocksByPrefix(term.head(), candidates(term)).stream().map(block -> block(block.hash().toHex(), block.height())),
+tree.snapshot().blocks().stream().map(block -> block(block.hash().toHex(), block.height())));
+}
 
-    private Match account(String address) {
-        String label = labels.of(address);
-        return new Match("account", address, label == null ? address : label, "/address/" + address);
-    }
+/** Mined transactions, then those that wait or were undone. */
+private List<String> transactions(SearchTerm term) {
+List<String> known = Stream.concat(queries.transactionsByPrefix(term.head(), candidates(term)).stream(), passports.newestIds().stream())
+.map(TransactionId::toHex).filter(term::matches).toList();
+boolean onANode = known.isEmpty() && term.head().length() == HASH_DIGITS && nodes.transaction(TransactionId.fromHex(term.head())).isPresent();
+return onANode ? List.of(term.head()) : known;
+}
 
-    private void findPrefix(String query, List<Match> matches) {
-        if (HEX.matcher(query).matches()) {
-            queries.blocksByPrefix(query, MAX_RESULTS)
-                    .forEach(block -> matches.add(block(block.hash().toHex(), block.height())));
-            queries.transactionsByPrefix(query, MAX_RESULTS)
-                    .forEach(id -> matches.add(new Match("transaction", id.toHex(), id.toHex(), "/tx/" + id.toHex())));
-        }
-    }
+private static int candidates(SearchTerm term) { return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES; }
 
-    private void findNodes(String query, List<Match> matches) {
-        directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
-            String name = report.status().name();
-            String key = report.status().nodeKey();
-            if (name.toLowerCase(Locale.ROOT).contains(query)
-                    || (query.length() >= MIN_PREFIX_DIGITS && key.startsWith(query))) {
-                matches.add(new Match("node", key, name, "/#node-" + key));
-            }
-        });
-    }
+private void findNodes(SearchTerm term, List<Match> matches) {
+directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
+String name = report.status().name();
+String key = report.status().nodeKey();
+if (term.occursIn(name) || (term.head().length() >= MIN_PREFIX_DIGITS && term.matches(key))) {
+matches.add(new Match("node", key, name, "/#node-" + key));
+}
+});
+}
 
-    private static Match block(String hash, long height) {
+private static Match account(String address, String label) { return new Match("account", address, label, "/address/" + address); }
+
+private static Match block(String hash, long height) {
         return new Match("block", hash, "#" + height, "/block/" + hash);
     }
 }

@@ -1,13 +1,17 @@
 package dev.rensa.explorer.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
  * What a search found.
  *
  * @param results at most 20, exact matches first
+ * @param addressProblem why a query that looks like a complete address is invalid, such as a wrong checksum
  */
-public record SearchInfo(String query, List<Match> results) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SearchInfo(String query, List<Match> results, @Nullable String addressProblem) {
 
     /**
      * One match.

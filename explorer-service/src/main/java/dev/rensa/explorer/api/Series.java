@@ -44,19 +44,18 @@ public class Series {
         int first = blocks.size() > count ? 1 : 0;
         int size = (count + MAX_POINTS - 1) / MAX_POINTS;
         TreeSnapshot snapshot = tree.snapshot();
-        Set<BlockHash> best =
-                directory.bestHead().map(Head::hash).map(snapshot::branch).orElse(Set.of());
-        List<Point> points = new ArrayList<>();
+        Set<BlockHash> abandoned = snapshot.abandoned(directory.bestHead().map(Head::hash));
+List<Point> points = new ArrayList<>();
         // From the newest group down, so that only the oldest one may be shorter.
         for (int end = blocks.size(); end > first; end -= size) {
             int begin = Math.max(first, end - size);
-            points.add(point(blocks, begin, end, snapshot, best));
+            points.add(point(blocks, begin, end, snapshot, abandoned));
         }
         return new SeriesInfo(blocks.get(first).height(), blocks.getLast().height(), points.reversed());
     }
 
     private static Point point(
-            List<IndexedBlock> blocks, int begin, int end, TreeSnapshot snapshot, Set<BlockHash> best) {
+            List<IndexedBlock> blocks, int begin, int end, TreeSnapshot snapshot, Set<BlockHash> abandoned) {
         List<IndexedBlock> group = blocks.subList(begin, end);
         IndexedBlock newest = group.getLast();
         // Block 0 was found by nobody: its time is that of the genesis file.
@@ -85,7 +84,7 @@ public class Series {
                 watched ? seen.size() : null,
                 watched
                         ? (int) seen.stream()
-                                .filter(block -> !best.contains(block.hash()))
+                                .filter(block -> abandoned.contains(block.hash()))
                                 .count()
                         : null,
                 propagation == null ? null : propagation.p50Millis());

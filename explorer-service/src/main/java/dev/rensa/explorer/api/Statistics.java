@@ -60,12 +60,8 @@ public class Statistics {
                 .mapToLong(IndexedBlock::transactionCount)
                 .sum();
         TreeSnapshot snapshot = tree.snapshot();
-        Set<BlockHash> best =
-                directory.bestHead().map(Head::hash).map(snapshot::branch).orElse(Set.of());
-        int abandoned = (int) snapshot.blocks().stream()
-                .filter(block -> !best.contains(block.hash()))
-                .count();
-        return new StatsInfo(
+        int abandoned = snapshot.abandoned(directory.bestHead().map(Head::hash)).size();
+return new StatsInfo(
                 oldest.height(),
                 newest.height(),
                 blocks.size(),

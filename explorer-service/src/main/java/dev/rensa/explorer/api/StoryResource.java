@@ -58,7 +58,7 @@ public class StoryResource {
         if (!book.begin(plan(LabResource.required(wish)), genesis())) {
             throw ProblemException.conflict(
                     "story-under-way",
-                    "Another story is not over: end it first, and let its last step come to an end.");
+                    "Another story is running. End it and wait for its current step.");
         }
         return story();
     }
@@ -71,7 +71,7 @@ public class StoryResource {
         if (!bridges.isEmpty()) {
             throw ProblemException.badRequest(
                     "bridges",
-                    "Nodes on neither side would carry everything across: put " + String.join(", ", bridges)
+                    "Nodes on neither side would connect the two sides: put " + String.join(", ", bridges)
                             + " on one of them.");
         }
         if (!Stream.concat(honest.stream(), attackers.stream()).allMatch(LabOrders::hasLab)) {
@@ -101,7 +101,7 @@ public class StoryResource {
                 // The next one is asked.
             }
         }
-        throw ProblemException.unavailable("no-node-answers", "No node tells the rules of the network.");
+        throw ProblemException.unavailable("no-node-answers", "No node provides the genesis document.");
     }
 
     /** Takes the next step; {@code GET} tells when it is done. An administrative call. */

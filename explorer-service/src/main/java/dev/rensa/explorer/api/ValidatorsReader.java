@@ -40,7 +40,7 @@ public class ValidatorsReader {
         return common().map(this::info)
                 .orElseThrow(() -> ProblemException.unavailable(
                         "no-node-answers",
-                        "No node that can be reached tells of its validators; /api/nodes says why."));
+                        "No reachable node reports its validators; /api/nodes says why."));
     }
 
     /** The validators; empty where blocks are mined, and while no node says anything. */

@@ -50,10 +50,10 @@ public class WaitingResource {
                 .reversed();
     }
 
-    /** What an account has sent and is not mined yet, by nonce. */
+    /** Waiting transactions of an account: its own by nonce, then incoming ones among the 1,000 with the highest fees. */
     @GET
     @Path("address/{address}/txs/mempool")
-    public List<TransactionInfo> sentBy(@PathParam("address") String address) {
+    public List<TransactionInfo> waitingOf(@PathParam("address") String address) {
         return nodes.waitingOf(chain.requireAddress(address));
     }
 
@@ -92,7 +92,7 @@ public class WaitingResource {
                     .id();
         } catch (MalformedException e) {
             throw ProblemException.badRequest(
-                    e.rejection().reason().code(), "This is no transaction: " + e.getMessage() + ".");
+                    e.rejection().reason().code(), "The transaction is malformed: " + e.getMessage() + ".");
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
                     "malformed", "A transaction is written as its canonical bytes in hexadecimal digits.");

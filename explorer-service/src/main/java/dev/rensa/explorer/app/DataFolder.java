@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of the SQLite file, for one process. Whoever takes it keeps this: a lock that nobody refers to is given back. */
+/** The folder of the SQLite file, for one process. Keep a reference to it, or garbage collection releases the lock. */
 final class DataFolder implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(DataFolder.class);
@@ -60,7 +60,7 @@ final class DataFolder implements AutoCloseable {
             try {
                 taken.acquiredBy().close();
             } catch (IOException e) {
-                LOG.warnf("The data folder %s could not be given back: %s", folder, e.getMessage());
+                LOG.warnf("Could not release the lock of the data directory %s: %s", folder, e.getMessage());
             }
         }
     }

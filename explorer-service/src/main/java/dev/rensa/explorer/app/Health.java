@@ -22,7 +22,7 @@ import org.eclipse.microprofile.health.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Live: the index's thread takes its steps, also those that fail: a restart mends no database. Ready: the database
+ * Live: the index's thread takes its steps, also those that fail: a restart does not repair a database. Ready: the database
  * answers and takes what is written (a full disk does not), and at least one node answers, for without one there is nothing new
  * to show.
  */

@@ -44,7 +44,7 @@ class HistoryKeeper {
             failing = false;
         } catch (IndexStoreException e) {
             if (!failing) {
-                LOG.error("What was seen could not be kept; it waits, as far as there is room", e);
+                LOG.error("Could not store the history. Events are buffered until the buffer is full", e);
                 failing = true;
             }
         }

@@ -66,14 +66,14 @@ class IndexLoop implements AutoCloseable {
                 tell();
             }
             if (failing) {
-                LOG.info("The index comes on again");
+                LOG.info("Indexing resumed");
                 failing = false;
             }
             warnIfHindered();
         } catch (RuntimeException | Error e) {
             // Once: a database that is away is asked five times a second.
             if (!failing) {
-                LOG.error("The index could not be brought forward; it is tried again and again", e);
+                LOG.error("Indexing failed and will be retried", e);
                 failing = true;
             }
         }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.app;
 
+import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.api.LiveEvents;
 import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.lab.LabOrders;
@@ -35,6 +36,7 @@ class Lifecycle {
     private final Instance<LabOrders> orders;
     private final Instance<StoryBook> stories;
     private volatile boolean running;
+    private final Instance<SampleTraffic> traffic;
 
     Lifecycle(
             ExplorerConfig config,
@@ -44,7 +46,7 @@ class Lifecycle {
             Instance<WriterLease> lease,
             Instance<HistoryKeeper> history,
             Instance<LabOrders> orders,
-            Instance<StoryBook> stories) {
+            Instance<StoryBook> stories, Instance<SampleTraffic> traffic) {
         this.config = config;
         this.watch = watch;
         this.index = index;
@@ -53,6 +55,7 @@ class Lifecycle {
         this.history = history;
         this.orders = orders;
         this.stories = stories;
+        this.traffic = traffic;
     }
 
     void start(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
@@ -62,7 +65,7 @@ class Lifecycle {
         running = true;
         index.get().start();
         LOG.infof(
-                "The index lies in %s",
+                "The index is stored in %s",
                 config.postgresql().enabled()
                         ? config.postgresql().url()
                         : config.dataDir().toAbsolutePath());
@@ -78,7 +81,7 @@ class Lifecycle {
         index.get().close();
         history.get().writeAll();
         giveUpLease();
-        // Behind what must be kept: nodes that stop at the same time may be waited for.
+        // After the data is stored: nodes that stop at the same time may be waited for.
         endStory();
         watch.get().close();
     }
@@ -86,10 +89,10 @@ class Lifecycle {
     /** Nobody would be left who heals the links and lets the miners go on. Quarkus has closed all HTTP clients by now. */
     private void endStory() {
         try {
-            orders.get().connectAnew();
+            orders.get().reconnect();
             stories.get().end();
         } catch (RuntimeException e) {
-            LOG.warn("The lab's story could not be ended; nodes put themselves in order within minutes", e);
+            LOG.warn("Could not end the double spend. The nodes restore their links and miners within minutes", e);
         }
     }
 
@@ -97,7 +100,7 @@ class Lifecycle {
         try {
             lease.get().giveUp();
         } catch (IndexStoreException e) {
-            LOG.warnf("The right to write the index could not be given back; it ends by itself: %s", e.getMessage());
+            LOG.warnf("Could not release the index lease, which will expire: %s", e.getMessage());
         }
     }
 
@@ -118,7 +121,10 @@ class Lifecycle {
     }
 
     @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-    void keepHistory() {
+void sendSamplePayments() { traffic.get().tick(); }
+
+@Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
+void keepHistory() {
         history.get().write();
     }
 

@@ -45,7 +45,7 @@ class Metrics {
         this.lease = lease;
     }
 
-    /** Behind {@link Lifecycle}'s start, which makes the tables that the directory reads. */
+    /** After {@link Lifecycle}'s start, which makes the tables that the directory reads. */
     void register(@Observes StartupEvent event, MeterRegistry registry) {
         gauge(
                 registry,
@@ -77,7 +77,7 @@ class Metrics {
         gauge(
                 registry,
                 "rensa.explorer.agreement.depth.blocks",
-                "Blocks behind the last common one",
+                "Blocks after the last common one",
                 () -> tree.agreement().depth());
         gauge(
                 registry,

@@ -20,7 +20,7 @@ final class Schema {
      * Migrates it, or leaves it as it was.
      *
      * @param remedy what to do with one that cannot be gone on with
-     * @throws IllegalStateException if a version with other tables made it, be it a newer one
+     * @throws IllegalStateException if a version with other tables made it, even a newer one
      */
     static void migrate(Flyway flyway, String remedy) {
         // Flyway itself goes on with tables that are newer than what it knows.
@@ -36,9 +36,9 @@ final class Schema {
 
     private static IllegalStateException otherTables(String remedy, @Nullable FlywayValidateException cause) {
         return new IllegalStateException(
-                "Another version of the explorer made its database, with other tables than this one has. The nodes have all"
-                        + " that is in it but what was seen and when: " + remedy
-                        + ", and start the explorer again; it makes its index anew.",
+                "Another version of the explorer made its database with a different schema. Everything except the history"
+                        + " can be rebuilt from the nodes: " + remedy
+                        + ", and start the explorer again; it rebuilds its index.",
                 cause);
     }
 }

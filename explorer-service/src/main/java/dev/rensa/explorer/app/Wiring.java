@@ -1,5 +1,8 @@
 package dev.rensa.explorer.app;
 
+import java.util.Random;
+import dev.rensa.explorer.api.WalletLink;
+import dev.rensa.explorer.traffic.SampleTraffic;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.explorer.api.AdminSettings;
 import dev.rensa.explorer.api.Labels;
@@ -94,7 +97,7 @@ class Wiring {
         folder.close();
     }
 
-    /** With its tables: whoever asks the database finds them. */
+    /** The tables are created before the first query. */
     @Produces
     @Singleton
     Database database(
@@ -123,7 +126,7 @@ class Wiring {
     WriterLease lease(ExplorerConfig config, Database database) {
         if (config.lease().compareTo(SHORTEST_LEASE) < 0) {
             throw new IllegalArgumentException("rensa.explorer.lease is at least " + SHORTEST_LEASE.toSeconds()
-                    + " s: a usual pause of the process must not cost it the index");
+                    + " s: the lease must outlast normal pauses of the process");
         }
         return new WriterLease(database, config.lease(), System::nanoTime);
     }
@@ -176,7 +179,15 @@ class Wiring {
 
     @Produces
     @Singleton
-    Labels labels(ExplorerConfig config) {
+SampleTraffic traffic(NodeDirectory directory, ChainQueries queries) { return new SampleTraffic(directory, () -> queries.cursor().map(IndexCursor::genesis), new Random()); }
+
+@Produces
+@Singleton
+WalletLink walletLink(ExplorerConfig config) { return new WalletLink(config.walletUrl()); }
+
+@Produces
+@Singleton
+Labels labels(ExplorerConfig config) {
         return new Labels(config.labels());
     }
 
@@ -260,7 +271,7 @@ class Wiring {
             return history.blocks(
                     network, Math.max(0, height - REMEMBERED_HEIGHTS), height + REMEMBERED_HEIGHTS, MAX_REMEMBERED);
         } catch (IndexStoreException e) {
-            LOG.error("It could not be read which blocks were seen before", e);
+            LOG.error("Could not read the stored history of blocks", e);
             return List.of();
         }
     }

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.history;
 
 /**
- * An event as it was told to whoever listened.
+ * An event as it was published.
  *
  * @param number rises with the time of telling; 0 before it is kept
  * @param timeMillis when it was told, milliseconds since 1970-01-01 UTC

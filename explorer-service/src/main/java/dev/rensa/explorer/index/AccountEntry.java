@@ -48,7 +48,7 @@ public sealed interface AccountEntry {
     }
 
     /**
-     * The reward for a block that it mined; it comes behind the block's transactions.
+     * The reward for a block that it mined; it comes after the block's transactions.
      *
      * @param amount subsidy and fees, in mon
      */

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface AccountHistory {
 
-    /** Behind every entry that there is, or will be. */
+    /** After every entry that there is, or will be. */
     long END = Long.MAX_VALUE;
 
     /**

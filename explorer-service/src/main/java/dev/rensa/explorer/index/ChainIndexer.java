@@ -52,7 +52,7 @@ public final class ChainIndexer {
         this.speed = new Speed(nanoClock);
     }
 
-    /** Lets the next step that reaches a node throw the index away and begin it anew. From any thread. */
+    /** Lets the next step that reaches a node throw the index away and begin it again. From any thread. */
     public void rebuild() {
         rebuildWanted.set(true);
     }
@@ -115,7 +115,7 @@ public final class ChainIndexer {
         return false;
     }
 
-    /** Best chain first; while the index is to be built anew, nodes that have every block come before all others. */
+    /** Best chain first; while the index is to be rebuilt, nodes that have every block come before all others. */
     private List<NodeView> candidates() {
         List<NodeView> bestFirst = directory.bestFirst();
         return rebuildWanted.get()
@@ -145,7 +145,7 @@ public final class ChainIndexer {
             return false;
         }
         if (rebuildWanted.get() && obstacle == null) {
-            obstacle = new Obstacle(head.height(), "the index cannot be built anew: " + lackOf(report));
+            obstacle = new Obstacle(head.height(), "the index cannot be rebuilt: " + lackOf(report));
         }
         IndexCursor cursor = found.get();
         if (cursor.hash().equals(head.hash())) {
@@ -274,7 +274,7 @@ public final class ChainIndexer {
                 State.CATCHING_UP,
                 begun.map(IndexCursor::height).orElse(-1L),
                 progress.targetHeight(),
-                "the index begins anew");
+                "the index is being rebuilt");
         rebuildWanted.set(false);
         return begun;
     }

@@ -16,10 +16,10 @@ public record IndexProgress(
         return new IndexProgress(State.WAITING, -1, -1, 0, -1, "no node has been asked yet");
     }
 
-    /** The same once the index is to be built anew: what was there is not good enough. */
+    /** The same once the index is to be rebuilt: what was there is not good enough. */
     IndexProgress beforeRebuild() {
         return state == State.CURRENT
-                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "the index is to be built anew")
+                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "the index is to be rebuilt")
                 : this;
     }
 

@@ -3,7 +3,7 @@ package dev.rensa.explorer.index;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** How fast the index comes on, over the last seconds. For one thread. */
+/** How fast the index advances, over the last seconds. For one thread. */
 final class Speed {
 
     /** A figure over less than this jumps; over much more it tells of the past. */

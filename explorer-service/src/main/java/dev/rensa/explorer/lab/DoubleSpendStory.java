@@ -64,7 +64,7 @@ final class DoubleSpendStory {
     /** How long the next step may be waited for: what is ordered for a story stands longer, so it covers the next step too. */
     static final Duration PATIENCE = Stage.STANDS.dividedBy(3).multipliedBy(2);
 
-    private static final String MISTAKE = "The explorer made a mistake; its log holds the details.";
+    private static final String MISTAKE = "An internal error occurred. The explorer's log has the details.";
 
     private static final Logger LOG = Logger.getLogger(DoubleSpendStory.class);
 
@@ -179,7 +179,7 @@ final class DoubleSpendStory {
         } catch (RuntimeException e) {
             // The key of a story that was ended is gone, and a step that still runs may want it.
             if (!wasEnded()) {
-                LOG.error("A step of the lab's story met a mistake in the explorer", e);
+                LOG.error("Internal error in a step of the double spend", e);
             }
             return new Outcome(before, MISTAKE);
         }
@@ -195,7 +195,7 @@ final class DoubleSpendStory {
         end(
                 this::isLeft,
                 "Nobody took the next step within " + PATIENCE.toMinutes()
-                        + " minutes, so the story was ended: links are healed, and miners go on.");
+                        + " minutes, so the story was ended: links are restored and miners resume.");
     }
 
     private synchronized boolean isLeft() {
@@ -223,11 +223,11 @@ final class DoubleSpendStory {
         try {
             String left = stage.clear();
             if (left != null) {
-                LOG.warnf("Behind the lab's story the network is not in order yet: %s", left);
+                LOG.warnf("The network is not fully restored after the double spend: %s", left);
             }
             return left;
         } catch (RuntimeException e) {
-            LOG.error("The network could not be put in order behind the lab's story", e);
+            LOG.error("Could not restore the network after the double spend", e);
             return MISTAKE;
         } finally {
             accounts.close();

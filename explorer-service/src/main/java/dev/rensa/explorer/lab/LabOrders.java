@@ -78,8 +78,8 @@ public final class LabOrders {
         return clients.computeIfAbsent(node.url(), connect);
     }
 
-    /** Makes a client of its own for each node again: those that there are were closed by whoever made them. */
-    public void connectAnew() {
+    /** Makes a client of its own for each node again: Quarkus has closed the existing ones. */
+    public void reconnect() {
         clients.clear();
     }
 
@@ -162,7 +162,7 @@ public final class LabOrders {
         try {
             return report.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an order ended in a mistake of ours", e);
+            throw new IllegalStateException("internal error in a lab command", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed(node, "stopping", "the explorer is stopping");

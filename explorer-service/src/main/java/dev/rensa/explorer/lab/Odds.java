@@ -24,7 +24,7 @@ public final class Odds {
 
     /**
      * Probability that an attacker catches up from {@code z} blocks behind, whose own progress is taken for a Poisson
-     * variable: too hopeful a little. By the words of the paper z counts the blocks behind the payment's own. It is usual to
+     * variable: too hopeful a little. By the words of the paper z counts the blocks after the payment's own. It is usual to
      * take the number of confirmations for it, the payment's own block included, as the paper's readers do who compare it
      * with {@link #rosenfeld}; so does whatever is shown here.
      *

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stage {
 
-    /** Nodes undo it by themselves after that, should the explorer be gone; every step orders it anew. */
+    /** Nodes undo it by themselves after that, should the explorer be gone; every step orders it again. */
     static final Duration STANDS = Duration.ofMinutes(15);
 
     private static final Optional<Long> STANDS_SECONDS = Optional.of(STANDS.toSeconds());
@@ -92,9 +92,9 @@ final class Stage {
     String clear() {
         Optional<String> cut = failure("did not heal its links", orders.heal());
         Optional<String> still =
-                failure("did not let its miner go on", orders.giveAll(resting(), LabNode::startMining));
+                failure("did not restart its miner", orders.giveAll(resting(), LabNode::startMining));
         return cut.or(() -> still)
-                .map(left -> left + ". It does by itself within " + STANDS.toMinutes() + " minutes.")
+                .map(left -> left + ". It recovers automatically within " + STANDS.toMinutes() + " minutes.")
                 .orElse(null);
     }
 }

@@ -51,13 +51,13 @@ final class StorySteps {
         this.ended = ended;
     }
 
-    /** Takes a step; returns what is known behind it. */
+    /** Takes a step; returns what is known after it. */
     Facts take(DoubleSpendStory.Step step, Facts facts)
             throws StoryFailedException, NodeTroubleException, NodeRefusalException, InterruptedException {
         if (step == DoubleSpendStory.Step.HEAL) {
             return heal(facts);
         }
-        // Each step may come minutes behind the one before, and what was ordered then stands for a time.
+        // Each step may come minutes after the one before, and what was ordered then stands for a time.
         stage.restMiners();
         if (step == DoubleSpendStory.Step.FUND) {
             return fund(facts);

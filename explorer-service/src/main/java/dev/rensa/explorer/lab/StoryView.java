@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code ready} for the next step, {@code running} one, {@code done}, {@code failed} or {@code ended} (by an order, or because nobody
  *     took the next step for ten minutes)
  * @param step that runs or comes next: {@code fund}, {@code split}, {@code pay}, {@code mine}, {@code heal}; absent at the end
- * @param done steps that are behind
+ * @param done completed steps
  * @param honest names of the nodes on the merchant's side
  * @param attackers names of the nodes on the attacker's side
  * @param confirmations that the merchant waits for

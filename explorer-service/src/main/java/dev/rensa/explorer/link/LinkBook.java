@@ -23,7 +23,7 @@ public final class LinkBook implements ObservationListener {
     /** Most connections taken of one node; a node holds 64 unless told otherwise. */
     private static final int MAX_LINKS = 256;
 
-    /** Most nodes of which connections are kept, above what is followed; behind that all are asked anew. */
+    /** Most nodes of which connections are kept, above what is followed; beyond that all are asked again. */
     private static final int MAX_NODES = 2_000;
 
     private static final int KEY_CHARACTERS = 64;

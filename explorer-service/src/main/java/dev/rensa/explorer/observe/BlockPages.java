@@ -14,7 +14,7 @@ final class BlockPages {
     private BlockPages() {}
 
     /**
-     * Decodes blocks that lie one behind the other.
+     * Decodes consecutive blocks.
      *
      * @param fromHeight height that the first one must have
      * @throws NodeTroubleException if they are malformed, do not link, or bear other transactions than their headers say
@@ -28,11 +28,11 @@ final class BlockPages {
                 boolean links = blocks.isEmpty()
                         || block.header().parent().equals(blocks.getLast().hash());
                 if (block.height() != fromHeight + blocks.size() || !links) {
-                    throw new NodeTroubleException("the blocks that " + node + " sent are no chain");
+                    throw new NodeTroubleException("the blocks that " + node + " sent do not form a chain");
                 }
                 if (!block.computedRoot().equals(block.header().transactionsRoot())) {
                     throw new NodeTroubleException("the node at " + node + " sent block " + block.hash()
-                            + " with other transactions than it has");
+                            + " with transactions that do not match its header");
                 }
                 blocks.add(block);
             }

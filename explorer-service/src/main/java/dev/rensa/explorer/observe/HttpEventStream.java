@@ -38,7 +38,7 @@ public final class HttpEventStream implements EventStream {
     private final Duration openTimeout;
     private final ObjectMapper json;
 
-    /** Where the stream that ended was; the next one begins there. Written by whoever reads. */
+    /** Where the stream that ended was; the next one begins there. Written by the reading thread. */
     private volatile @Nullable String lastId;
 
     /**
@@ -78,7 +78,7 @@ public final class HttpEventStream implements EventStream {
         }
     }
 
-    /** Retry times and comments are passed over. An id counts once its event, or a comment behind it, is whole. */
+    /** Retry times and comments are passed over. An id counts once its event, or a comment after it, is whole. */
     void readEvents(Reader reader, Consumer<NodeEvent> events) throws IOException {
         String name = "";
         String id = lastId;

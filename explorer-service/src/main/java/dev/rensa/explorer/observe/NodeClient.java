@@ -1,5 +1,6 @@
 package dev.rensa.explorer.observe;
 
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.FinalityView;
@@ -71,6 +72,9 @@ public interface NodeClient extends AutoCloseable {
 
     /** What an account has sent and is not mined yet, by nonce; at most 1,000. */
     MempoolPage mempoolOf(String address) throws NodeTroubleException;
+
+    /** An account at the tip, and after its pending transactions. */
+    AccountView account(String address) throws NodeTroubleException;
 
     /** What to pay. */
     FeesView fees() throws NodeTroubleException;

@@ -9,7 +9,7 @@ import dev.rensa.protocol.work.Work;
 import dev.rensa.service.node.NodeTroubleException;
 import java.math.BigInteger;
 
-/** Checks the form of what nodes say, so that nothing behind it meets a malformed hash. */
+/** Checks the form of what nodes say, so that later code never meets a malformed hash. */
 public final class ReportReader {
 
     /** Decimal digits of 2^256 − 1; longer work is refused before it costs time to read. */
@@ -30,7 +30,7 @@ public final class ReportReader {
             if (status.name().length() > MAX_NAME_CHARACTERS
                     || status.name().chars().anyMatch(Character::isISOControl)) {
                 throw new IllegalArgumentException(
-                        "its name has more than " + MAX_NAME_CHARACTERS + " characters, or some that nobody can see");
+                        "its name has more than " + MAX_NAME_CHARACTERS + " characters, or contains invisible ones");
             }
             if (status.sync() == null || status.mining() == null) {
                 throw new IllegalArgumentException("its sync or mining state is absent");

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.observe;
 
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.FinalityView;
@@ -130,7 +131,10 @@ public final class RestNodeClient implements NodeClient {
     }
 
     @Override
-    public FeesView fees() throws NodeTroubleException {
+    public AccountView account(String address) throws NodeTroubleException { return required(node -> node.account(address)); }
+
+@Override
+public FeesView fees() throws NodeTroubleException {
         return required(NodeApi::fees);
     }
 

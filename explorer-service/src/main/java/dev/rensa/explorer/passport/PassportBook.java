@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public final class PassportBook implements ObservationListener {
 
-    /** Most stamps of one transaction: ten each of 25 nodes. Behind that its story is one of flapping nodes. */
+    /** Most stamps of one transaction: ten each of 25 nodes. Beyond that its story is one of flapping nodes. */
     static final int MAX_STAMPS = 250;
 
     /** Longest text of a field; a node's own are hashes and codes. */
@@ -32,9 +32,12 @@ public final class PassportBook implements ObservationListener {
      */
     static final int MAX_UNWRITTEN = 20_000;
 
+    /** Transactions that one search compares. */
+    private static final int MAX_SEARCHED = 20_000;
+
     private final int maxTransactions;
     private final Deque<Entry> unwritten = new ArrayDeque<>();
-    private final Map<TransactionId, List<Stamp>> passports = new LinkedHashMap<>();
+    private final SequencedMap<TransactionId, List<Stamp>> passports = new LinkedHashMap<>();
 
     /** A stamp and the transaction that bears it. */
     public record Entry(TransactionId id, Stamp stamp) {}
@@ -115,6 +118,9 @@ public final class PassportBook implements ObservationListener {
             unwritten.removeFirst();
         }
     }
+
+/** The ids of the newest transactions with stamps. */
+public synchronized List<TransactionId> newestIds() { return passports.sequencedKeySet().reversed().stream().limit(MAX_SEARCHED).toList(); }
 
     /** How many transactions have stamps. */
     public synchronized int size() {

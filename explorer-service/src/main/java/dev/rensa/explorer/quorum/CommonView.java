@@ -62,7 +62,7 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
                 .toList();
     }
 
-    /** Whoever contradicted itself, also former validators, once each: one pair of votes proves it. */
+    /** Validators that contradicted themselves, also former validators, once each: one pair of votes proves it. */
     public List<Accusation> accusations() {
         Map<String, Accusation> byValidator = new LinkedHashMap<>();
         byNode.forEach((node, view) -> view.evidence()

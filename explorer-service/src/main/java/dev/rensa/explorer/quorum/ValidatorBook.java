@@ -18,7 +18,7 @@ public final class ValidatorBook implements ObservationListener {
     /** A page that says that no block becomes final may be this late. */
     private static final long ASK_EVERY_MILLIS = 2_000;
 
-    /** Most nodes of which this is kept, above what is followed; behind that all are asked anew. */
+    /** Most nodes of which this is kept, above what is followed; beyond that all are asked again. */
     private static final int MAX_NODES = 2_000;
 
     private final LongSupplier clock;

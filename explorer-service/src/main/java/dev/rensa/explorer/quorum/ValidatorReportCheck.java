@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the form of what a node says about validators, so that nothing behind it meets an absent field. */
+/** Checks the form of what a node says about validators, so that later code never meets an absent field. */
 final class ValidatorReportCheck {
 
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");

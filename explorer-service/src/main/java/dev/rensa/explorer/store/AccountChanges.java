@@ -48,7 +48,7 @@ final class AccountChanges {
                     .map(column -> column + " = account." + column + " + excluded." + column)
                     .collect(Collectors.joining(", "));
 
-    /** An account that only the blocks taken back had touched is no account: an index built anew would not hold it. */
+    /** An account that only the blocks taken back had touched is no account: an index rebuilt would not hold it. */
     private static final String FORGET_UNTOUCHED = """
         DELETE FROM account
         WHERE key = ? AND sent_count = 0 AND received_count = 0 AND mined_count = 0 AND allocated = 0

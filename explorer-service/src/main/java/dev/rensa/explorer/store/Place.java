@@ -17,12 +17,12 @@ final class Place {
 
     static long of(long height, int position) {
         if (position > POSITION_MASK || height > Long.MAX_VALUE >> POSITION_BITS) {
-            throw new IllegalArgumentException("no place for height " + height + ", position " + position);
+            throw new IllegalArgumentException("transaction position out of range at height " + height + ", position " + position);
         }
         return height << POSITION_BITS | position;
     }
 
-    /** Of a block's reward: behind its transactions, where no transaction can be. */
+    /** Of a block's reward: after its transactions, where no transaction can be. */
     static long ofReward(long height) {
         return of(height, (int) POSITION_MASK);
     }

@@ -42,7 +42,7 @@ public final class SqlAccountHistory implements AccountHistory {
     @Override
     public Optional<Account> account(PublicKey key, int limit) {
         return database.read(connection -> {
-            // First, as who begins the index anew has it.
+            // This comes first, in the same order as in a rebuild.
             List<Long> height =
                     Query.run(connection, "SELECT height FROM index_cursor", _ -> {}, row -> row.getLong("height"));
             List<IndexedAccount> found = Query.run(

@@ -79,7 +79,7 @@ public final class SqlChainQueries implements ChainQueries {
                         Work.fromBytes(row.getBytes("work")))));
     }
 
-    /** A genesis may name a million allocations; it is read anew only when the network is another one. */
+    /** A genesis may name a million allocations; it is read again only when the network is another one. */
     private Optional<ReadGenesis> genesis() {
         Optional<BlockHash> network = database.queryOne(
                 "SELECT network FROM index_cursor", _ -> {}, row -> BlockHash.of(row.getBytes("network")));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The right to write the index and the history. On SQLite, which one process uses, it is always there. On PostgreSQL it is
  * a row that one explorer holds and each of its writes renews: another one takes it when it has not been renewed for so
- * long. Every write, but a beginning anew that people ordered, moves the row first and so holds its lock: who was passed
+ * long. Every write, except a requested rebuild, moves the row first and so holds its lock: who was passed
  * over while it slept finds that out before it has written anything. Only the database's clock counts. Safe for use by
  * several threads.
  */
@@ -85,7 +85,7 @@ public final class WriterLease {
             lookedNanos = now;
             look();
         } else if (unknown != null) {
-            throw new IndexStoreException("it is not known who writes to the explorer's database", unknown);
+            throw new IndexStoreException("could not determine which explorer writes to the database", unknown);
         }
         return held;
     }
@@ -132,7 +132,7 @@ public final class WriterLease {
     }
 
     /**
-     * Renews the right within a write; false if it is another's by now, and then nothing may be written. Behind it the write
+     * Renews the right within a write; false if it is another's by now, and then nothing may be written. After that the write
      * holds the row's lock and must ask nothing more here: others wait here for the row.
      */
     synchronized boolean renew(Connection connection) throws SQLException {

@@ -100,7 +100,7 @@ final class AgreementJudge {
         private final Head tip;
         private final Set<BlockHash> hashes;
 
-        /** Where it leaves the best chain, if that is below the tree: whoever leaves it there is taken to be on it too. */
+        /** Where it leaves the best chain, if that is below the tree: a node that leaves it there is taken to be on it too. */
         private final @Nullable BlockHash parting;
 
         private final List<Follower> nodes = new ArrayList<>();

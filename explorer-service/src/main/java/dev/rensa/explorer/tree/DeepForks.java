@@ -18,7 +18,7 @@ final class DeepForks {
     /** How often one node's fork is looked for: some thirty short questions. */
     private static final long LOOK_EVERY_MILLIS = 10_000;
 
-    /** More nodes than are ever followed; beyond it everything is looked for anew. */
+    /** More nodes than are ever followed; beyond it everything is looked for again. */
     private static final int MAX_NODES = 1_000;
 
     private final LongSupplier clock;

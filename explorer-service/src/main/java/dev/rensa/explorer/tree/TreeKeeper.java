@@ -302,7 +302,7 @@ public final class TreeKeeper implements ObservationListener {
                     walk(report, tip, ReportReader.work(fork.work()), client);
                 }
             } catch (IllegalArgumentException e) {
-                throw new NodeTroubleException("a fork it tells of is malformed: " + e.getMessage(), e);
+                throw new NodeTroubleException("a fork that it reports is malformed: " + e.getMessage(), e);
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.TraceReader;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.AccountReader;
 import dev.rensa.explorer.api.BlockInfo;
 import dev.rensa.explorer.api.ChainReader;
@@ -36,23 +38,25 @@ public class ChainPages {
     private final PageRenderer desk;
     private final ChainReader chain;
     private final AccountReader accounts;
-    private final PassportReader passports;
+    private final TraceReader traces;
     private final Search search;
     private final FinalityReader finality;
+    private final Pictures pictures;
 
     ChainPages(
             PageRenderer desk,
             ChainReader chain,
             AccountReader accounts,
-            PassportReader passports,
+            TraceReader traces,
             Search search,
-            FinalityReader finality) {
+            FinalityReader finality, Pictures pictures) {
         this.desk = desk;
         this.chain = chain;
         this.accounts = accounts;
-        this.passports = passports;
+        this.traces = traces;
         this.search = search;
         this.finality = finality;
+        this.pictures = pictures;
     }
 
     @GET
@@ -93,8 +97,8 @@ public class ChainPages {
     @Path("tx/{id}")
     public Response transaction(@Context HttpServerRequest request, @PathParam("id") String id) {
         return desk.page(request, "", reader -> {
-            var passport = passports.passport(id);
-            return Pages.transaction(chain.transaction(id), passport, PassportDrawing.of(passport), reader.ages());
+            TransactionTrace trace = traces.trace(id);
+            return Pages.transaction(trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
         });
     }
 
@@ -109,7 +113,7 @@ public class ChainPages {
                 "",
                 reader -> Pages.account(
                         chain.account(address),
-                        accounts.balances(address, BALANCES),
+                        accounts.balancesSinceFirstChange(address, BALANCES), after == null ? accounts.pending(address) : List.of(),
                         accounts.history(address, after),
                         after != null,
                         reader.ages()));

@@ -10,22 +10,24 @@ public interface FigureTexts {
     @Message("The next block")
     String nextBlock();
 
-    @Message("Of {pending} transactions that can be mined now, it will hold {bytes} of {capacity}: {share}.")
+    @Message("{#if pending == 1}1 transaction is{#else}{pending} transactions are{/if} ready. The block will use "
+ + "{bytes} of {capacity} ({share}).")
     String nextBlockText(int pending, String bytes, String capacity, String share);
 
-    @Message("{queued} more wait for an earlier one of their sender.")
+    @Message("{queued} more {#if queued == 1}is{#else}are{/if} waiting for an earlier transaction of the same "
+ + "sender.")
     String queuedText(int queued);
 
-    @Message("As the node with the best chain sees it:")
+    @Message("Mempool of")
     String mempoolOf();
 
-    @Message("What to pay")
+    @Message("Recommended fees")
     String whatToPay();
 
     @Message("To be mined")
     String minedWithin();
 
-    @Message("within {blocks} blocks")
+    @Message("{#if blocks == 1}in the next block{#else}within {blocks} blocks{/if}")
     String blocksFromNow(int blocks);
 
     @Message("Fee of a transfer")
@@ -37,16 +39,17 @@ public interface FigureTexts {
     @Message("First in line")
     String firstInLine();
 
-    @Message("Nothing waits: every transfer has been mined. What arrives shows up here at once.")
+    @Message("No transaction is waiting. New ones appear here automatically.")
     String nothingWaits();
 
     @Message("in the next block")
     String inNextBlock();
 
-    @Message("Who mined the last {count} blocks")
+    @Message("{#if count == 0}No block has been mined yet{#else if count == 1}Miner of the last block{#else}Miners"
+ + " of the last {count.grouped} blocks{/if}")
     String minersTitle(int count);
 
-    @Message("Shares of the blocks found; the table says the same.")
+    @Message("Share of the mined blocks")
     String minersCaption();
 
     @Message("Share")
@@ -67,21 +70,21 @@ public interface FigureTexts {
     @Message("Block interval")
     String interval();
 
-    @Message("Transfers a second")
+    @Message("Payments per second")
     String transfersPerSecond();
 
-    @Message("Hashes a block takes")
+    @Message("Hashes per block")
     String difficulty();
 
     @Message("Fees")
     String fees();
 
-    @Message("Abandoned of all blocks seen")
+    @Message("Abandoned blocks")
     String forkRate();
 
-    @Message("Time to half of the nodes")
+    @Message("Propagation (median)")
     String propagation();
 
-    @Message("The same as a table")
+    @Message("Chart data")
     String asTable();
 }

@@ -1,5 +1,12 @@
 package dev.rensa.explorer.web;
 
+import java.util.Optional;
+import dev.rensa.explorer.lab.StoryView;
+import dev.rensa.explorer.api.TraceReader;
+import dev.rensa.explorer.api.TransactionTrace;
+import java.util.ArrayList;
+import dev.rensa.explorer.api.ProblemException;
+import java.util.List;
 import dev.rensa.explorer.api.LabInfo;
 import dev.rensa.explorer.api.LabReader;
 import dev.rensa.explorer.api.NetworkReader;
@@ -23,25 +30,34 @@ public class LabPages {
     private final StoryBook stories;
     private final NetworkReader network;
     private final ValidatorsReader validators;
+    private final Pictures pictures;
+    private final TraceReader traces;
 
-    LabPages(PageRenderer desk, LabReader lab, StoryBook stories, NetworkReader network, ValidatorsReader validators) {
+    LabPages(PageRenderer desk, LabReader lab, StoryBook stories, NetworkReader network, ValidatorsReader validators, Pictures pictures, TraceReader traces) {
         this.desk = desk;
         this.lab = lab;
         this.stories = stories;
         this.network = network;
         this.validators = validators;
+        this.pictures = pictures;
+        this.traces = traces;
     }
 
     @GET
     public Response lab(@Context HttpServerRequest request) {
         return desk.page(request, "lab", reader -> {
             LabInfo info = lab.lab();
+Optional<StoryView> story = stories.view();
+Optional<TransactionTrace> payment = story.map(view -> view.facts().payment()).flatMap(this::trace);
+List<ChainPicture.Coin> coins = new ArrayList<>();
+payment.ifPresent(trace -> coins.add(ChainPicture.Coin.of("payment", trace)));
+story.map(view -> view.facts().doubleSpend()).flatMap(this::trace).ifPresent(trace -> coins.add(ChainPicture.Coin.of("double-spend", trace)));
             return Pages.lab(
                     info,
                     (info.nodes().size() + 1) / 2,
                     DisturbedLink.of(info),
-                    network.agreement(),
-                    stories.view().orElse(null),
+                    NetworkPages.calm(network.agreement()),
+                    story.orElse(null), payment.orElse(null), pictures.newest(coins), pictures.map(),
                     validators
                             .ifKnown()
                             .map(known -> LyingValidators.of(known, info))
@@ -49,4 +65,7 @@ public class LabPages {
                     reader.ages());
         });
     }
+
+/** The lab stays usable while no node knows the transaction. */
+private Optional<TransactionTrace> trace(String id) { try { return Optional.of(traces.trace(id)); } catch (ProblemException e) { return Optional.empty(); } }
 }

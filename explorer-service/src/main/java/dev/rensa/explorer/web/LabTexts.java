@@ -10,21 +10,20 @@ public interface LabTexts {
     @Message("Lab")
     String title();
 
-    @Message("The lab is on: from here this network can be broken on purpose. It is not for networks that anybody"
-            + " relies on.")
+    @Message("The lab breaks this network on purpose. Never enable it on a network that people rely on.")
     String warning();
 
     @Message("No node has a lab. Start the network with ./rensa up --lab, or nodes with rensa.lab.enabled=true; never"
             + " in production.")
     String off();
 
-    @Message("Orders are given by a script, which this browser does not run; what is shown is right all the same.")
+    @Message("The controls need JavaScript.")
     String needsScript();
 
-    @Message("Split in two")
+    @Message("Split the network")
     String split();
 
-    @Message("Choose a side for each node. Links between the sides are cut, until you heal them.")
+    @Message("Choose a side for each node. Links between the sides stay cut until you restore them.")
     String splitHelp();
 
     @Message("Side")
@@ -57,7 +56,7 @@ public interface LabTexts {
     @Message("Cut A from B")
     String doSplit();
 
-    @Message("Heal everything")
+    @Message("Restore all links")
     String doHeal();
 
     @Message("Disturbed links")
@@ -69,7 +68,7 @@ public interface LabTexts {
     @Message("cut")
     String cut();
 
-    @Message("{millis} ms late")
+    @Message("{millis} ms delay")
     String delayed(int millis);
 
     @Message("and up to {millis} ms more")
@@ -78,16 +77,16 @@ public interface LabTexts {
     @Message("{percent} % lost")
     String lossy(int percent);
 
-    @Message("heals by itself")
+    @Message("ends automatically")
     String until();
 
-    @Message("Heal")
+    @Message("Restore")
     String heal();
 
     @Message("Between")
     String between();
 
-    @Message("What")
+    @Message("Fault")
     String what();
 
     @Message("One link")
@@ -99,7 +98,7 @@ public interface LabTexts {
     @Message("and node")
     String to();
 
-    @Message("Do")
+    @Message("Fault")
     String fault();
 
     @Message("cut it")
@@ -117,10 +116,10 @@ public interface LabTexts {
     @Message("Loss, %")
     String lossField();
 
-    @Message("For seconds (empty: until healed)")
+    @Message("Duration in seconds (optional)")
     String secondsField();
 
-    @Message("Do it")
+    @Message("Apply")
     String disturb();
 
     @Message("Lying validators")
@@ -177,11 +176,11 @@ public interface LabTexts {
             + " cannot be repaired. Start a new network.")
     String tooManyLies();
 
-    @Message("A double spend, step by step")
+    @Message("Make a confirmed payment vanish")
     String story();
 
-    @Message("The attacker sits on side B. A merchant on side A is paid and waits for confirmations; on side B the same"
-            + " coins go back to the attacker. Then the network heals, and the branch with more work decides.")
+    @Message("An attacker splits the network, pays a merchant on one side, and spends the same coins on the other "
+ + "side.")
     String storyHelp();
 
     @Message("Confirmations the merchant waits for")
@@ -190,75 +189,67 @@ public interface LabTexts {
     @Message("Blocks the attacker mines meanwhile")
     String attackerBlocks();
 
-    @Message("Begin")
+    @Message("Start step by step")
     String begin();
 
     @Message("Next step")
     String next();
 
-    @Message("End the story")
+    @Message("Cancel")
     String end();
 
-    @Message("Fund. A block is mined for a new account of the attacker: its reward will be spent twice.")
+    @Message("The attacker mines a block. Its reward will be spent twice.")
     String stepFund();
 
-    @Message("Split. All links between the sides are cut; each side takes itself for the network.")
+    @Message("The network is cut in two. Neither side receives the blocks of the other.")
     String stepSplit();
 
-    @Message("Pay. On side A the attacker pays the merchant; on side B the same coins, with the same nonce, go to"
-            + " another account of the attacker.")
+    @Message("The attacker pays the merchant (green coin). On the other side, the same money goes back to the "
+ + "attacker (red coin).")
     String stepPay();
 
-    @Message("Mine. Side A finds {confirmations}, and the merchant hands over the goods; side B finds {blocks}.")
+    @Message("The merchant sees {confirmations} {#if confirmations == 1}confirmation{#else}confirmations{/if} and "
+ + "hands over the goods. The attacker secretly mines {blocks} {#if blocks == 1}block{#else}blocks{/if}.")
     String stepMine(int confirmations, int blocks);
 
-    @Message("Heal. The links come back, and all nodes follow the branch with more work.")
+    @Message("The links are restored. The nodes reconnect and follow the branch with more work.")
     String stepHeal();
 
-    @Message("done")
-    String stateDone();
 
-    @Message("running…")
-    String stateRunning();
 
-    @Message("next")
-    String stateNext();
 
     @Message("failed")
     String stateFailed();
 
-    @Message("The story was ended; links are healed.")
+    @Message("The double spend was cancelled. The links are restored.")
     String ended();
 
-    @Message("The payment stands: side A had more work, and the attacker’s branch was abandoned.")
+    @Message("The merchant’s side had more work, so the attacker’s branch was abandoned.")
     String paymentStands();
 
-    @Message("The payment is gone. It had {confirmations} confirmations, but side B had more work: the merchant has"
-            + " neither goods nor coins.")
+    @Message("It had {confirmations} {#if confirmations == 1}confirmation{#else}confirmations{/if}, but the "
+ + "attacker’s branch had more work. The merchant has lost both the goods and the coins.")
     String paymentGone(long confirmations);
 
-    @Message("To the merchant")
+    @Message("Payment to the merchant")
     String payment();
 
-    @Message("To the attacker")
+    @Message("Payment to the attacker")
     String doubleSpend();
 
-    @Message("Coins spent twice")
-    String amount();
 
-    @Message("Confirmations the merchant saw")
-    String merchantSaw();
 
-    @Message("Side B has {share} of all hashes. Left to chance, it would succeed with a probability of {exact}.")
+    @Message("The attacker has {share} of the hash rate. A real attack would succeed with a probability of "
+ + "{exact}.")
     String oddsHere(String share, String exact);
 
-    @Message("The odds")
+    @Message("Probability of a double spend")
     String odds();
 
-    @Message("The attacker’s share of all hashes")
+    @Message("The attacker’s share of the hash rate")
     String share();
 
-    @Message("Take side B’s")
+    @Message("Use the share of side B")
     String shareOfB();
 
     @Message("Nakamoto, 2008")
@@ -267,13 +258,13 @@ public interface LabTexts {
     @Message("Rosenfeld, exact")
     String rosenfeld();
 
-    @Message("Probability that a double spend succeeds against a merchant who waits for so many confirmations.")
+    @Message("The risk falls with each confirmation that the merchant waits for.")
     String oddsHelp();
 
     @Message("Confirmations for a risk below 0.1 %")
     String safe();
 
-    @Message("no number is enough: with half of all hashes an attacker always succeeds in the end")
+    @Message("No number is enough. An attacker with half of the hash rate always succeeds.")
     String never();
 
     @Message("Selfish mining would earn")
@@ -285,7 +276,7 @@ public interface LabTexts {
     @Message("Done by all nodes")
     String reportDone();
 
-    @Message("Not everything was done")
+    @Message("Some commands failed")
     String reportFailed();
 
     @Message("These nodes are on neither side and join the two")
@@ -293,4 +284,84 @@ public interface LabTexts {
 
     @Message("Working…")
     String working();
+
+    @Message("Click a link to cut or restore it.")
+    String mapHelp();
+
+
+    @Message("Click a node to stop or start its miner.")
+    String minerHelp();
+
+
+    @Message("Cut the link")
+    String cutLink();
+
+
+    @Message("Restore the link")
+    String restoreLink();
+
+
+    @Message("Stop the miner")
+    String stopMiner();
+
+
+    @Message("Start the miner")
+    String startMiner();
+
+
+    @Message("More controls: sides, delays, message loss")
+    String controls();
+
+
+    @Message("The double spend needs at least two nodes.")
+    String needsTwo();
+
+
+    @Message("Double spend with your own numbers (the attacker is on side B)")
+    String custom();
+
+
+    @Message("Play the double spend")
+    String play();
+
+
+    @Message("Play again")
+    String playAgain();
+
+
+    @Message("Copy link to this moment")
+    String copyMoment();
+
+
+    @Message("Fund")
+    String nameFund();
+
+
+    @Message("Split")
+    String nameSplit();
+
+
+    @Message("Pay")
+    String namePay();
+
+
+    @Message("Confirm")
+    String nameMine();
+
+
+    @Message("Reconnect")
+    String nameHeal();
+
+
+    @Message("Merchant")
+    String merchantSide();
+
+
+    @Message("Attacker")
+    String attackerSide();
+
+
+    @Message("This payment is still valid")
+    String standsTitle();
+
 }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.FinalityReader;
@@ -27,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 public class NetworkPages {
 
-    /** Blocks and transactions beside the map: what fits without hiding it. */
+    /** Transactions on the first page. */
     private static final int LATEST = 8;
 
-    /** Blocks behind the figures on top: ten minutes at five seconds a block. */
+    /** Blocks counted for the figures on top: ten minutes at five seconds a block. */
     private static final int RECENT_BLOCKS = 120;
 
     /** How long nodes may lack a new block before the page says so. */
@@ -45,6 +46,8 @@ public class NetworkPages {
     private final Series series;
     private final ReorganisationReader reorganisations;
     private final FinalityReader finality;
+    private final Pictures pictures;
+    private final SampleTraffic traffic;
 
     NetworkPages(
             PageRenderer desk,
@@ -53,7 +56,7 @@ public class NetworkPages {
             Statistics statistics,
             Series series,
             ReorganisationReader reorganisations,
-            FinalityReader finality) {
+            FinalityReader finality, Pictures pictures, SampleTraffic traffic) {
         this.desk = desk;
         this.chain = chain;
         this.network = network;
@@ -61,6 +64,8 @@ public class NetworkPages {
         this.series = series;
         this.reorganisations = reorganisations;
         this.finality = finality;
+        this.pictures = pictures;
+        this.traffic = traffic;
     }
 
     @GET
@@ -72,11 +77,11 @@ public class NetworkPages {
             return Pages.network(
                     status,
                     agreement,
-                    network.nodes(),
+                    pictures.map(),
                     indexed ? statistics.over(RECENT_BLOCKS) : null,
                     finality.usualLatencyMillis().orElse(null),
-                    TreeDrawing.of(network.tree(TreeDrawing.COLUMNS), agreement),
-                    indexed ? chain.blocks().stream().limit(LATEST).toList() : List.of(),
+                    pictures.newest(List.of()),
+                    traffic.info(),
                     indexed ? chain.latestTransactions(LATEST) : List.of(),
                     reader.ages());
         });
@@ -89,7 +94,7 @@ public class NetworkPages {
             AgreementInfo agreement = calm(network.agreement());
             return Pages.tree(
                     agreement,
-                    TreeDrawing.of(network.tree(TreeDrawing.COLUMNS), agreement),
+                    pictures.newest(List.of()),
                     reorganisations.page(after, REORGANISATIONS_PAGE),
                     reader.ages());
         });
@@ -115,8 +120,7 @@ public class NetworkPages {
         return desk.page(
                 request,
                 "miners",
-                reader -> Pages.miners(
-                        Statistics.requireBlocks(blocks),
+                reader -> Pages.miners(Statistics.requireBlocks(blocks), (int) Math.min(Statistics.requireBlocks(blocks), chain.tipHeight()),
                         statistics.miners(Statistics.requireBlocks(blocks)),
                         reader.ages()));
     }
@@ -133,7 +137,7 @@ public class NetworkPages {
     }
 
     /** Every block is on one node before it is on all: only nodes that stay behind are worth a word. */
-    private static AgreementInfo calm(AgreementInfo agreement) {
+    static AgreementInfo calm(AgreementInfo agreement) {
         boolean passing = agreement.state().equals("lagging")
                 && System.currentTimeMillis() - agreement.sinceMillis() < PASSING_LAG_MILLIS;
         return passing

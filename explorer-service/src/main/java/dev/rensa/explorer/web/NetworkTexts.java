@@ -10,10 +10,10 @@ public interface NetworkTexts {
     @Message("Block interval")
     String interval();
 
-    @Message("Transfers a second")
+    @Message("Payments per second")
     String perSecond();
 
-    @Message("To half of the nodes")
+    @Message("Propagation (median)")
     String propagation();
 
     @Message("Abandoned blocks")
@@ -25,22 +25,20 @@ public interface NetworkTexts {
     @Message("Nodes and links")
     String mapTitle();
 
-    @Message("Map of the nodes and their links; the same nodes follow as a list")
+    @Message("Map of the nodes and their links")
     String mapLabel();
 
-    @Message("One colour a branch. Large dots are blocks on their way, small ones transactions.")
+    @Message("Large dots are blocks, small dots are payments.")
     String mapHelp();
 
-    @Message("The map is drawn by a script; the list below says the same.")
+    @Message("The map needs JavaScript.")
     String mapNeedsScript();
 
-    @Message("Newest blocks")
-    String newestBlocks();
 
-    @Message("The whole tree, and its last hours")
+    @Message("Replay")
     String wholeTree();
 
-    @Message("Clock")
+    @Message("Clock offset")
     String clock();
 
     @Message("Replay")
@@ -61,29 +59,29 @@ public interface NetworkTexts {
     @Message("Live")
     String live();
 
-    @Message("There is too much to play all of it; it begins at")
+    @Message("The history is too long to replay completely. The replay starts at")
     String replayLimited();
 
-    @Message(
-            "Each box is a block; below it stand the nodes whose tip it is. Colours are branches, grey ones are followed by no node.")
+    @Message("Each box is a block, with the nodes whose tip it is. Each branch has a colour. Abandoned blocks are "
+ + "grey.")
     String treeHelp();
 
-    @Message("%name left %depth blocks for another branch.")
+    @Message("%name switched to another branch. Abandoned blocks: %depth.")
     String changeText();
 
     @Message("Reorganisations")
     String reorganisations();
 
-    @Message("No node has left a branch for another one yet. When one does, it is recorded here.")
+    @Message("No node has switched to another branch yet.")
     String noReorganisations();
 
     @Message("Depth")
     String depth();
 
-    @Message("Left")
+    @Message("Old tip")
     String left();
 
-    @Message("Joined")
+    @Message("New tip")
     String joined();
 
     @Message("Last common")
@@ -92,29 +90,26 @@ public interface NetworkTexts {
     @Message("Returned tx")
     String returned();
 
-    @Message("Passport: what became of it on each node")
+    @Message("History on each node")
     String passport();
 
-    @Message("Time line of this transaction on every node; the table below says the same")
+    @Message("Timeline of this transaction on each node. The list below has the same data.")
     String passportLabel();
 
-    @Message(
-            "No node told of this transaction while the explorer was listening. It remembers the transactions of late, from its start on.")
+    @Message("The explorer has no history of this transaction. It keeps only recent events.")
     String noPassport();
 
-    @Message("Heard after")
+    @Message("Received after")
     String heardAfter();
 
-    @Message("What happened")
-    String story();
 
-    @Message("What the nodes say now")
+    @Message("Current state on each node")
     String explanations();
 
     @Message("Bytes and signature")
     String details();
 
-    @Message("admitted")
+    @Message("accepted")
     String stampPending();
 
     @Message("queued")
@@ -123,7 +118,7 @@ public interface NetworkTexts {
     @Message("mined")
     String stampMined();
 
-    @Message("back in the mempool")
+    @Message("block abandoned")
     String stampReturned();
 
     @Message("replaced")
@@ -161,4 +156,37 @@ public interface NetworkTexts {
 
     @Message("Lab")
     String lab();
+
+    @Message("{#if count == 0}empty{#else if count == 1}1 payment{#else if count < 1000}{count} "
+ + "payments{#else}{count.grouped} tx{/if}")
+    String payments(int count);
+
+
+    @Message("{count.grouped} waiting")
+    String waitingCount(int count);
+
+
+    @Message("Next block")
+    String nextBlock();
+
+
+    @Message("Genesis")
+    String genesis();
+
+
+    @Message("abandoned")
+    String abandonedBlock();
+
+
+    @Message("Generate traffic")
+    String generate();
+
+
+    @Message("Stop traffic")
+    String stopTraffic();
+
+
+    @Message("Break the network")
+    String breakIt();
+
 }

@@ -1,5 +1,9 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.WalletLink;
+import java.net.URI;
+import dev.rensa.explorer.api.NetworkReader;
+import dev.rensa.explorer.api.AddressNames;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.LabReader;
 import dev.rensa.explorer.api.ProblemException;
@@ -23,26 +27,40 @@ class PageRenderer {
 
     private static final int REMEMBERED_SECONDS = (int) Duration.ofDays(365).toSeconds();
 
+private final PageChanges changes = new PageChanges();
     private final ChainReader chain;
     private final LabReader lab;
     private final ValidatorsReader validators;
+    private final NetworkReader network;
+    private final AddressNames names;
+    private final WalletLink wallet;
 
-    PageRenderer(ChainReader chain, LabReader lab, ValidatorsReader validators) {
+    PageRenderer(ChainReader chain, LabReader lab, ValidatorsReader validators, NetworkReader network, AddressNames names, WalletLink wallet) {
         this.chain = chain;
         this.lab = lab;
         this.validators = validators;
+        this.network = network;
+        this.names = names;
+        this.wallet = wallet;
     }
 
     Response page(HttpServerRequest request, String section, Function<Reader, TemplateInstance> page) {
         Reader reader = Reader.of(request);
         try {
-            return answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
+            Response whole = answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
+String known = request.getHeader(PageChanges.VERSION_HEADER);
+return known == null ? whole : changesSince(known, whole);
         } catch (ProblemException e) {
             return problem(reader, section, e.problem());
         }
     }
 
-    Response problem(Reader reader, String section, Problem problem) {
+private Response changesSince(String knownVersion, Response whole) {
+PageChanges.Change change = changes.since(knownVersion, (String) whole.getEntity());
+return Response.fromResponse(whole).type(MediaType.APPLICATION_JSON_TYPE.withCharset("UTF-8")).header(PageChanges.VERSION_HEADER, change.version()).entity(change.json()).build();
+}
+
+Response problem(Reader reader, String section, Problem problem) {
         return answer(reader, section, problem.status(), Pages.problem(problem));
     }
 
@@ -57,7 +75,7 @@ class PageRenderer {
                 genesis.map(Genesis::coinSymbol).orElse(""),
                 lab.isPresent(),
                 genesis.flatMap(Genesis::quorum).isPresent(),
-                validators.standstill().orElse(null));
+                validators.standstill().orElse(null), Pulse.of(network.nodes()), names.now(), wallet.url().map(URI::toString).orElse(null));
         Response.ResponseBuilder answer = Response.status(status)
                 .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")

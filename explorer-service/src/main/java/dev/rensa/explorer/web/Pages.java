@@ -1,5 +1,7 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.traffic.SampleTraffic;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.AccountHistoryInfo;
 import dev.rensa.explorer.api.AccountInfo;
 import dev.rensa.explorer.api.AgreementInfo;
@@ -33,20 +35,19 @@ final class Pages {
     static native TemplateInstance network(
             StatusInfo status,
             AgreementInfo agreement,
-            List<NodeInfo> nodes,
+            NodeMap map,
             @Nullable StatsInfo stats,
             @Nullable Long latency,
-            TreeDrawing tree,
-            List<BlockInfo> blocks,
+            ChainPicture picture, SampleTraffic.TrafficInfo traffic,
             List<TransactionInfo> transactions,
             Ages age);
 
     static native TemplateInstance tree(
-            AgreementInfo agreement, TreeDrawing tree, ReorganisationInfo.Page reorganisations, Ages age);
+            AgreementInfo agreement, ChainPicture picture, ReorganisationInfo.Page reorganisations, Ages age);
 
     static native TemplateInstance mempool(NextBlock next, FeesView fees, Ages age);
 
-    static native TemplateInstance miners(int count, List<StatsInfo.MinerInfo> miners, Ages age);
+    static native TemplateInstance miners(int count, int counted, List<StatsInfo.MinerInfo> miners, Ages age);
 
     static native TemplateInstance charts(int count, StatsInfo stats, SeriesInfo series, Ages age);
 
@@ -62,10 +63,10 @@ final class Pages {
             Ages age);
 
     static native TemplateInstance transaction(
-            TransactionInfo transaction, PassportInfo passport, @Nullable PassportDrawing drawing, Ages age);
+            TransactionTrace trace, @Nullable TransactionInfo transaction, @Nullable ChainPicture picture, Ages age);
 
     static native TemplateInstance account(
-            AccountInfo account, BalancesInfo balances, AccountHistoryInfo history, boolean paged, Ages age);
+            AccountInfo account, BalancesInfo balances, List<TransactionInfo> pending, AccountHistoryInfo history, boolean paged, Ages age);
 
     static native TemplateInstance search(SearchInfo found, Ages age);
 
@@ -74,7 +75,7 @@ final class Pages {
             int half,
             List<DisturbedLink> links,
             AgreementInfo agreement,
-            @Nullable StoryView story,
+            @Nullable StoryView story, @Nullable TransactionTrace payment, ChainPicture picture, NodeMap map,
             @Nullable LyingValidators liars,
             Ages age);
 

@@ -23,7 +23,7 @@ public interface QuorumTexts {
     @Message("Newest final block on every node:")
     String lastCommon();
 
-    @Message("The newest {depth} blocks are not on every node yet.")
+    @Message("{#if depth == 1}The newest block is{#else}The newest {depth} blocks are{/if} not on every node yet.")
     String depth(long depth);
 
     @Message("final")
@@ -32,13 +32,9 @@ public interface QuorumTexts {
     @Message("Final after")
     String latency();
 
-    @Message("Replay the last hours")
-    String lastHours();
 
-    @Message("Large dots are blocks on their way, small ones transactions.")
-    String mapHelp();
 
-    @Message("Each box is a block; below it stand the nodes whose newest block it is.")
+    @Message("Each box is a final block. Flags mark each node’s newest block.")
     String treeHelp();
 
     @Message("No transaction is in a block yet.")
@@ -53,7 +49,7 @@ public interface QuorumTexts {
     @Message("follower")
     String follower();
 
-    @Message("waits for a block")
+    @Message("waiting for a block")
     String pending();
 
     @Message("Rewards for blocks")
@@ -62,11 +58,7 @@ public interface QuorumTexts {
     @Message("Reward for")
     String rewardFor();
 
-    @Message("Of {pending} transactions that can go into a block now, it will hold {bytes} of {capacity}: {share}.")
-    String nextBlockText(int pending, String bytes, String capacity, String share);
 
-    @Message("As this node sees it:")
-    String mempoolOf();
 
     @Message("In a block")
     String within();
@@ -74,8 +66,6 @@ public interface QuorumTexts {
     @Message("First in line")
     String firstInLine();
 
-    @Message("Nothing waits: every transfer is final. What arrives shows up here at once.")
-    String nothingWaits();
 
     @Message("Proposed by")
     String proposer();
@@ -128,7 +118,7 @@ public interface QuorumTexts {
     @Message("What nodes report")
     String problems();
 
-    @Message("Participation in the newest {blocks} blocks")
+    @Message("Participation in the newest {#if blocks == 1}block{#else}{blocks} blocks{/if}")
     String participation(int blocks);
 
     @Message("Validator")

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import java.util.Map;
 import dev.rensa.explorer.api.ValidatorsInfo.NodeProblem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param lab whether a node has a lab, in which links are cut on purpose
  * @param quorum whether validators make blocks final; otherwise blocks are mined
  * @param standstill why no block becomes final although one should; absent if all is well
+ * @param names public names by address
+ * @param wallet address of the wallet; absent if none is configured
  */
 public record Shell(
         String lang,
@@ -26,7 +29,14 @@ public record Shell(
         String symbol,
         boolean lab,
         boolean quorum,
-        @Nullable NodeProblem standstill) {
+        @Nullable NodeProblem standstill, Pulse pulse, Map<String, String> names, @Nullable String wallet) {
+
+/** The public name of an address; null if it has none. */
+public @Nullable String nameOf(String account) { return names.get(account); }
+
+/** The public name of an address, or else its short form. */
+public String nameOrShort(String account) { return names.getOrDefault(account, Formats.shortened(account)); }
+
 
     /**
      * The way from the page to the explorer's first page, for all that it links to. It is relative, so it also holds where a proxy

@@ -28,10 +28,10 @@ public interface Texts {
     @Message("Pages")
     String navigation();
 
-    @Message("Colours")
+    @Message("Theme")
     String theme();
 
-    @Message("As the system")
+    @Message("System theme")
     String themeSystem();
 
     @Message("Light")
@@ -40,7 +40,7 @@ public interface Texts {
     @Message("Dark")
     String themeDark();
 
-    @Message("The connection to the explorer is lost: this page stands still and goes on by itself.")
+    @Message("The connection to the explorer is lost. This page reconnects automatically.")
     String connectionLost();
 
     @Message("Copy")
@@ -55,16 +55,16 @@ public interface Texts {
     @Message("Search")
     String search();
 
-    @Message("Height, hash, transaction, address or node")
+    @Message("Block, transaction, address, name")
     String searchHint();
 
     @Message("Skip to the content")
     String skip();
 
-    @Message("{count} nodes, one chain")
+    @Message("{#if count == 1}1 node answers{#else}{count} nodes agree{/if}")
     String agreementOne(int count);
 
-    @Message("One chain, but not every node has its last blocks")
+    @Message("Some nodes are catching up")
     String agreementLagging();
 
     @Message("The nodes are split over {count} chains")
@@ -73,20 +73,21 @@ public interface Texts {
     @Message("No node can be reached")
     String agreementNone();
 
-    @Message("The last {depth} blocks of the best chain are not on every node.")
+    @Message("{#if depth == 1}The last block of the best chain is{#else}The last {depth} blocks of the best chain "
+ + "are{/if} not on every node.")
     String agreementDepth(long depth);
 
     @Message("Last common block:")
     String lastCommon();
 
-    @Message("It lies further back than the explorer remembers.")
+    @Message("The last common block is older than the explorer’s records.")
     String lastCommonUnknown();
 
-    @Message("since")
+    @Message("Started")
     String since();
 
-    @Message(
-            "Is a network running? Start one with <code>./rensa up</code>, or set <code>rensa.explorer.nodes</code> to the addresses of its nodes. This page goes on by itself once one answers.")
+    @Message("Start a network with <code>./rensa up</code>, or set <code>rensa.explorer.nodes</code> to the "
+ + "addresses of its nodes. This page updates when a node answers.")
     String noNodeHelp();
 
     @Message("Nodes")
@@ -143,10 +144,10 @@ public interface Texts {
     @Message("another network")
     String stateStranger();
 
-    @Message("Recent blocks on every node")
+    @Message("The chain")
     String treeTitle();
 
-    @Message("Each box is a block, newest at the right. Names below stand where that node's tip is.")
+    @Message("Colour: the miner. Fill: the payments, on a logarithmic scale. Flags: each node’s newest block.")
     String treeHelp();
 
     @Message("No block has been seen yet.")
@@ -158,8 +159,6 @@ public interface Texts {
     @Message("No transaction has been mined yet.")
     String noTransactionsYet();
 
-    @Message("All blocks")
-    String allBlocks();
 
     @Message("Block")
     String block();
@@ -215,7 +214,7 @@ public interface Texts {
     @Message("State root")
     String stateRoot();
 
-    @Message("confirmations")
+    @Message("Confirmations")
     String confirmations();
 
     @Message("not on the best chain")
@@ -251,14 +250,12 @@ public interface Texts {
     @Message("State")
     String state();
 
-    @Message("waits to be mined")
+    @Message("waiting to be mined")
     String statePending();
 
-    @Message("waits for an earlier transaction, nonce {nonce}")
+    @Message("waiting for an earlier transaction, nonce {nonce}")
     String stateQueued(long nonce);
 
-    @Message("only in an abandoned block")
-    String stateOrphaned();
 
     @Message("In block")
     String inBlock();
@@ -278,13 +275,13 @@ public interface Texts {
     @Message("Mined")
     String minedRewards();
 
-    @Message("From the beginning")
+    @Message("Genesis allocation")
     String allocated();
 
     @Message("Next nonce")
     String nextNonce();
 
-    @Message("Nothing has happened to this account yet.")
+    @Message("This account has no confirmed activity yet.")
     String accountUntouched();
 
     @Message("No transactions.")
@@ -308,11 +305,10 @@ public interface Texts {
     @Message("Results for")
     String resultsFor();
 
-    @Message(
-            "Nothing was found. A height, a whole address, or at least four digits of a hash are looked up on the best chain.")
+    @Message("Nothing was found. Enter a block height, a name, or the start of a hash or an address.")
     String nothingFound();
 
-    @Message("That did not work")
+    @Message("This page cannot be shown")
     String errorTitle();
 
     @Message("To the network")
@@ -324,7 +320,7 @@ public interface Texts {
     @Message("The index stays at {height} of {target}:")
     String indexWaits(long height, long target);
 
-    @Message("This is a private network; its coins have the value that its people give them.")
+    @Message("This is a private network. Its members decide what its coins are worth.")
     String footer();
 
     @Message("The API is described at")
@@ -333,7 +329,7 @@ public interface Texts {
     @Message("{seconds}s ago")
     String secondsAgo(long seconds);
 
-    @Message("{minutes}min ago")
+    @Message("{minutes}m ago")
     String minutesAgo(long minutes);
 
     @Message("{hours}h ago")
@@ -344,4 +340,65 @@ public interface Texts {
 
     @Message("just now")
     String justNow();
+
+    @Message("Wallet")
+    String wallet();
+
+
+    @Message("{count} of {total} nodes {#if count == 1}answers{#else}agree{/if}")
+    String agreementSome(int count, int total);
+
+
+    @Message("last block")
+    String lastBlock();
+
+
+    @Message("{#if count == 0}no payments{#else if count == 1}1 payment{#else}{count.grouped} payments{/if} "
+ + "waiting")
+    String paymentsWaiting(int count);
+
+
+    @Message("no node is mining")
+    String nobodyMines();
+
+
+    @Message("has not answered since")
+    String silentSince();
+
+
+    @Message("has not answered yet")
+    String neverAnswered();
+
+
+    @Message("{count} nodes do not answer.")
+    String silentCount(int count);
+
+
+    @Message("{count.grouped} {#if count == 1}confirmation{#else}confirmations{/if}")
+    String confirmationCount(long count);
+
+
+    @Message("{count.grouped} {#if count == 1}block{#else}blocks{/if}")
+    String blockCount(long count);
+
+
+    @Message("Pending")
+    String pending();
+
+
+    @Message("Name from your wallet, stored only in this browser")
+    String ownName();
+
+
+    @Message("Forget the names from my wallet")
+    String forgetNames();
+
+
+    @Message("Suggestions")
+    String suggestions();
+
+
+    @Message("Older and newer entries")
+    String pagination();
+
 }

@@ -1,5 +1,8 @@
 package dev.rensa.explorer.web;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.TreeInfo;
 import dev.rensa.explorer.api.TreeInfo.NodeName;
@@ -12,49 +15,49 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where each block of the tree stands on the drawing: a column a height, a row a branch. The best chain has the first
- * row; a branch takes the first row that is free at all its heights.
+ * The positions of blocks in the drawing: one column per height and one row per branch. The best chain has the first
+ * row. A block keeps its x while the chain grows, and the whole drawing moves by {@code shift}.
  *
- * @param boxes the blocks
  * @param links from each block to its parent, where that is drawn too
- * @param width of the drawing in its own units, which are pixels at full size
+ * @param nextX position of the next block; absent if the best tip is not drawn
+ * @param width in the drawing's own units, which are pixels at full size
  */
-public record TreeDrawing(List<Box> boxes, List<Link> links, int width, int height) {
+public record TreeDrawing(List<Box> boxes, List<Link> links, @Nullable Integer nextX, int shift, int width, int height) {
 
-    /** Newest heights that are drawn: more would not fit a screen. */
-    static final int COLUMNS = 16;
+/** Newest heights that are drawn. */
+static final int COLUMNS = 12;
 
-    /** Most rows; more branches at once than that are left out, and the API has them all. */
-    static final int ROWS = 6;
+/** A deeper disagreement is folded, so that the fork and all tips stay on the screen. */
+static final int UNFOLDED_DEPTH = 4;
 
-    static final int BOX_WIDTH = 84;
-    static final int BOX_HEIGHT = 44;
-    private static final int COLUMN_WIDTH = 112;
-    private static final int LABEL_HEIGHT = 15;
-    private static final int MARGIN = 12;
-    private static final int ROW_GAP = 18;
+/** Most rows. Further branches are left out; the API has them all. */
+static final int ROWS = 6;
 
-    /** A block at its place, in the colour of its branch; the nodes' names stand below it, one a line. */
-    public record Box(TreeBlockInfo block, String branch, int x, int y, List<Label> labels) {
-        /** Middle of the box, where its texts are centred. */
-        public int middle() {
-            return x + BOX_WIDTH / 2;
-        }
+// The template drawing.html uses the same sizes.
+private static final int BOX_WIDTH = 96;
+private static final int BOX_HEIGHT = 96;
+private static final int COLUMN_WIDTH = 116;
+private static final int LABEL_HEIGHT = 21;
+private static final int MARGIN = 12;
+private static final int TOP = 30;
+private static final int ROW_GAP = 38;
+private static final int MAX_FLAGS = 4;
+private static final int BLOCKS_BEFORE_TIP = 2;
 
-        public int width() {
-            return BOX_WIDTH;
-        }
+/** Positions restart after this many heights, because browsers draw large coordinates inexactly. */
+private static final int HEIGHTS_PER_ORIGIN = 1_000;
 
-        public int height() {
-            return BOX_HEIGHT;
-        }
-    }
+/** A block at its position, with the flags of the nodes whose tip it is. */
+public record Box(TreeBlockInfo block, String branch, int x, int y, List<Label> labels) {
 
-    /** A node's name at its place. */
-    public record Label(String text, int y) {}
+public boolean abandoned() { return branch.equals("branch-none"); }
+}
 
-    /** A line between two boxes, in the colour of the upper one's branch. */
-    public record Link(String child, String branch, int fromX, int fromY, int toX, int toY) {
+/** A node's name; {@code y} is relative to its block. */
+public record Label(String text, int y) {}
+
+/** A line between two boxes, in the colour of the newer one's branch. A folded line skips blocks. */
+    public record Link(String child, String branch, boolean folded, int fromX, int fromY, int toX, int toY) {
         /** A curve that leaves and arrives level. */
         public String path() {
             int middle = (fromX + toX) / 2;
@@ -63,44 +66,55 @@ public record TreeDrawing(List<Box> boxes, List<Link> links, int width, int heig
         }
     }
 
-    /** Places the newest blocks of the tree. */
-    static TreeDrawing of(TreeInfo tree, AgreementInfo agreement) {
+    /** Places the newest blocks of the tree up to a height. */
+    static TreeDrawing of(TreeInfo tree, AgreementInfo agreement, long maxHeight) {
         if (tree.blocks().isEmpty()) {
-            return new TreeDrawing(List.of(), List.of(), 0, 0);
+            return new TreeDrawing(List.of(), List.of(), null, 0, 0, 0);
         }
-        long highest = tree.blocks().getFirst().height();
-        long lowest = Math.max(0, highest - COLUMNS + 1);
-        List<TreeBlockInfo> shown =
-                tree.blocks().stream().filter(block -> block.height() >= lowest).toList();
-        Map<String, Integer> rows = rows(shown);
+        long highest = Math.min(maxHeight, tree.blocks().getFirst().height());
+        List<Long> heights = heights(tree, agreement, highest);
+List<TreeBlockInfo> spanned = tree.blocks().stream().filter(block -> block.height() >= heights.getLast() && block.height() <= highest).toList();
+List<TreeBlockInfo> shown = spanned.stream().filter(block -> heights.contains(block.height())).toList();
+Map<String, String> branches = branches(tree.blocks(), agreement);
+Map<String, Integer> rows = rows(spanned, branches);
         int[] tops = rowTops(shown, rows);
-        Map<String, String> branches = branches(tree.blocks(), agreement);
         Map<String, Box> boxes = new LinkedHashMap<>();
         for (TreeBlockInfo block : shown) {
             Integer row = rows.get(block.hash());
             if (row != null) {
-                int x = MARGIN + (int) (block.height() - lowest) * COLUMN_WIDTH;
+                int x = (int) (highest % HEIGHTS_PER_ORIGIN - heights.indexOf(block.height())) * COLUMN_WIDTH;
                 String branch = branches.getOrDefault(block.hash(), "branch-none");
-                boxes.put(block.hash(), new Box(block, branch, x, tops[row], labels(block, tops[row])));
+                boxes.put(block.hash(), new Box(block, branch, x, tops[row], labels(block)));
             }
         }
         List<Box> ordered = List.copyOf(boxes.values());
-        int columns = (int) (highest - lowest + 1);
-        return new TreeDrawing(
-                ordered,
-                links(ordered, boxes),
-                2 * MARGIN + (columns - 1) * COLUMN_WIDTH + BOX_WIDTH,
-                tops[tops.length - 1]);
-    }
+        Box best = boxes.get(tree.best());
+Integer nextX = best == null ? null : best.x() + COLUMN_WIDTH;
+int left = ordered.getLast().x();
+int right = Math.max(ordered.getFirst().x(), nextX == null ? left : nextX);
+return new TreeDrawing(ordered, links(spanned, boxes), nextX, MARGIN - left, 2 * MARGIN + right - left + BOX_WIDTH, tops[tops.length - 1] - 2 * MARGIN);
+}
 
-    /** The branch of each block that some node's chain holds: of those that share it, the best. */
+/** The heights that have a column, highest first. */
+private static List<Long> heights(TreeInfo tree, AgreementInfo agreement, long highest) {
+AgreementInfo.CommonBlock common = agreement.lastCommon();
+boolean folded = agreement.depth() > UNFOLDED_DEPTH && highest == tree.blocks().getFirst().height();
+long afterFork = common == null ? 0 : common.height() + 1;
+return tree.blocks().stream().filter(block -> block.height() <= highest)
+.filter(block -> !folded || block.height() <= afterFork || block.height() >= highest - BLOCKS_BEFORE_TIP || !block.heads().isEmpty())
+.map(TreeBlockInfo::height).distinct().limit(COLUMNS).toList();
+}
+
+/** The branch of each block that some node's chain holds: of those that share it, the best. */
     private static Map<String, String> branches(List<TreeBlockInfo> blocks, AgreementInfo agreement) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         blocks.forEach(block -> byHash.put(block.hash(), block));
         Map<String, String> branches = new HashMap<>();
-        for (int i = 0; i < agreement.branches().size(); i++) {
-            TreeBlockInfo block = byHash.get(agreement.branches().get(i).tip());
-            while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) == null) {
+        // No block is canonical while no node answers. The highest one is then the last known tip.
+TreeBlockInfo best = blocks.stream().filter(TreeBlockInfo::canonical).findFirst().orElse(blocks.getFirst());
+for (int i = 0; i < Math.max(1, agreement.branches().size()); i++) {
+TreeBlockInfo block = i == 0 ? best : byHash.get(agreement.branches().get(i).tip());
+while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) == null) {
                 block = byHash.get(block.parent());
             }
         }
@@ -108,11 +122,11 @@ public record TreeDrawing(List<Box> boxes, List<Link> links, int width, int heig
     }
 
     /** Rows by block, given from the tips down: a branch keeps its row until it meets one that has a row already. */
-    private static Map<String, Integer> rows(List<TreeBlockInfo> shown) {
+    private static Map<String, Integer> rows(List<TreeBlockInfo> shown, Map<String, String> branches) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         shown.forEach(block -> byHash.put(block.hash(), block));
         Map<String, Integer> rows = new HashMap<>();
-        shown.stream().filter(TreeBlockInfo::canonical).forEach(block -> rows.put(block.hash(), 0));
+        shown.stream().filter(block -> Branches.branch(0).equals(branches.get(block.hash()))).forEach(block -> rows.put(block.hash(), 0));
         Map<Integer, List<long[]>> taken = new TreeMap<>();
         for (TreeBlockInfo tip : shown) {
             if (rows.containsKey(tip.hash())) {
@@ -143,7 +157,7 @@ public record TreeDrawing(List<Box> boxes, List<Link> links, int width, int heig
         return ROWS;
     }
 
-    /** Upper edge of each row, and behind them the lower edge of the last: a row is as high as its labels need. */
+    /** Upper edge of each row, and after them the lower edge of the last: a row is as high as its labels need. */
     private static int[] rowTops(List<TreeBlockInfo> shown, Map<String, Integer> rows) {
         int count = rows.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
         int[] labels = new int[count];
@@ -154,41 +168,43 @@ public record TreeDrawing(List<Box> boxes, List<Link> links, int width, int heig
             }
         }
         int[] tops = new int[count + 1];
-        tops[0] = MARGIN;
+        tops[0] = TOP;
         for (int row = 0; row < count; row++) {
             tops[row + 1] = tops[row] + BOX_HEIGHT + labels[row] * LABEL_HEIGHT + ROW_GAP;
         }
         return tops;
     }
 
-    private static List<Label> labels(TreeBlockInfo block, int top) {
+    private static List<Label> labels(TreeBlockInfo block) {
         List<Label> labels = new ArrayList<>();
         for (String name : names(block)) {
-            labels.add(new Label(name, top + BOX_HEIGHT + (labels.size() + 1) * LABEL_HEIGHT));
+            labels.add(new Label(name, BOX_HEIGHT + 9 + labels.size() * LABEL_HEIGHT));
         }
         return labels;
     }
 
-    /** At most five names a block; behind those, how many more. */
+    /** The last flag counts the nodes for which there is no room. */
     private static List<String> names(TreeBlockInfo block) {
         List<String> names =
                 block.heads().stream().map(NodeName::name).map(Formats::cut).toList();
-        if (names.size() <= 5) {
+        if (names.size() <= MAX_FLAGS) {
             return names;
         }
-        List<String> some = new ArrayList<>(names.subList(0, 4));
-        some.add("+" + (names.size() - 4));
+        List<String> some = new ArrayList<>(names.subList(0, MAX_FLAGS - 1));
+        some.add("+" + (names.size() - some.size()));
         return some;
     }
 
-    private static List<Link> links(List<Box> ordered, Map<String, Box> boxes) {
+    private static List<Link> links(List<TreeBlockInfo> spanned, Map<String, Box> boxes) {
+Map<String, String> parents = new HashMap<>();
+spanned.forEach(block -> parents.put(block.hash(), block.parent()));
         List<Link> links = new ArrayList<>();
-        for (Box box : ordered) {
-            Box parent = boxes.get(box.block().parent());
+        for (Box box : boxes.values()) {
+Box parent = Stream.iterate(box.block().parent(), Objects::nonNull, parents::get).limit(spanned.size()).flatMap(hash -> Stream.ofNullable(boxes.get(hash))).findFirst().orElse(null);
             if (parent != null) {
                 links.add(new Link(
                         box.block().hash(),
-                        box.branch(),
+                        box.branch(), box.block().height() - parent.block().height() > 1,
                         parent.x() + BOX_WIDTH,
                         parent.y() + BOX_HEIGHT / 2,
                         box.x(),

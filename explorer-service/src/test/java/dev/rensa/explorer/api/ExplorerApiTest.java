@@ -319,7 +319,7 @@ class ExplorerApiTest {
 
         given().post("/api/index/rebuild").then().statusCode(202).body("targetHeight", is(30));
 
-        Eventually.until("the index is built anew", () -> {
+        Eventually.until("the index is rebuilt", () -> {
             var index = get("/api/index").jsonPath();
             return index.getString("state").equals("current") && index.getInt("height") == 30;
         });

@@ -139,7 +139,7 @@ class PostgresRecorderTest extends RecorderTest {
         assertThat(store.stamps(id(3))).hasSize(1);
     }
 
-    /** The index shares the right and may have taken it anew between the choice of notes and their writing. */
+    /** The index shares the right and may have taken it again between the choice of notes and their writing. */
     @Test
     void shouldKeepNothingThatWasChosenInATermThatIsOver() {
         HistoryStore own = TestDatabase.of(source).history(LEASE, nanos::get);

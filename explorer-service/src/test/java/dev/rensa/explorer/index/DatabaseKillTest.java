@@ -96,7 +96,7 @@ class DatabaseKillTest {
         }
     }
 
-    /** Some blocks give way to empty ones of another miner, and the same transfers come back behind those. */
+    /** Some blocks give way to empty ones of another miner, and the same transfers come back after those. */
     private void reorganise(Random random) {
         TestChain chain = node.chain();
         int depth = 1 + random.nextInt(Math.toIntExact(Math.min(MAX_DEPTH, chain.height())));

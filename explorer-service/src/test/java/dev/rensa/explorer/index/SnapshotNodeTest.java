@@ -128,7 +128,7 @@ class SnapshotNodeTest {
 
         assertThat(database.queries().cursor().orElseThrow().height()).isEqualTo(300);
         assertThat(indexer.progress().state()).isEqualTo(State.WAITING);
-        assertThat(indexer.progress().detail()).contains("built anew", "node-2");
+        assertThat(indexer.progress().detail()).contains("rebuilt", "node-2");
 
         full.restart();
         watch.tick();

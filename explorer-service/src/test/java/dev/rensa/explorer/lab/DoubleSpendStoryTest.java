@@ -115,7 +115,7 @@ class DoubleSpendStoryTest {
         assertThat(network.resting()).isEmpty();
     }
 
-    /** Should the explorer be killed, nodes put themselves in order; each step gives them that time anew. */
+    /** Should the explorer be killed, nodes put themselves in order; each step gives them that time again. */
     @Test
     void shouldLetMinersRestForATimeOnly() {
         begin(2, 3);

@@ -167,6 +167,8 @@ final class Browser implements AutoCloseable {
     static void mustBeOpenToAll(Page page) {
         page.emulateMedia(in(ColorScheme.LIGHT));
         mustPass(page, axe(page));
+// axe runs this rule only on request.
+mustPass(page, axe(page).withRules(List.of("label-content-name-mismatch")));
         page.emulateMedia(in(ColorScheme.DARK));
         page.evaluate(TWO_FRAMES);
         mustPass(page, axe(page).withRules(List.of("color-contrast")));
@@ -185,11 +187,10 @@ final class Browser implements AutoCloseable {
     }
 
     private static void mustPass(Page page, AxeBuilder axe) {
-        List<String> serious = axe.analyze().getViolations().stream()
-                .filter(rule -> List.of("serious", "critical").contains(rule.getImpact()))
+        List<String> violations = axe.analyze().getViolations().stream()
                 .map(Browser::describe)
                 .toList();
-        assertThat(serious).as(page.url()).isEmpty();
+        assertThat(violations).as(page.url()).isEmpty();
     }
 
     private static String describe(Rule rule) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Nodes that agree and pages that complain of nothing, before and behind each test; all have one browser. */
+/** Nodes that agree and pages that complain of nothing, before and after each test; all have one browser. */
 abstract class BrowserStories {
 
     Browser browser;

@@ -46,12 +46,11 @@ class BrowserTest extends BrowserStories {
             pages.add(page);
         }
         Locator tip = pages.get(5).locator(".chip.good");
-        assertThat(tip).hasText("confirmations 1");
+        assertThat(tip).hasText("1 confirmation");
 
         everyNode("/test/mine");
 
         String next = "%,d".formatted(height + 1);
-        assertThat(pages.get(0).locator("#newest li").first().locator("a")).hasText(next);
         assertThat(pages.get(0).locator("#drawing .number").getByText(next)).isVisible();
         assertThat(pages.get(0).locator(".spot .height").first()).hasText(Long.toString(height + 1));
         assertThat(pages.get(1).locator("#forest .number").getByText(next)).isVisible();
@@ -59,9 +58,9 @@ class BrowserTest extends BrowserStories {
         assertThat(pages.get(3).locator("tbody td:last-child a").getByText(next))
                 .isVisible();
         assertThat(pages.get(4).locator("tbody tr").last().locator("th")).hasText(next);
-        assertThat(tip).hasText("confirmations 2");
+        assertThat(tip).hasText("2 confirmations");
         assertThat(pages.get(5).locator("a[rel=next]")).hasText(next + " →");
-        assertThat(pages.get(6).locator(".facts")).containsText(mined + 1 + " Blocks");
+        assertThat(pages.get(6).locator(".facts")).containsText(mined + 1 + " blocks");
         for (Page page : pages) {
             assertThat(page.evaluate("window.neverReloaded")).as(page.url()).isEqualTo(true);
         }
@@ -73,20 +72,26 @@ class BrowserTest extends BrowserStories {
         String id = TestNetwork.transfer(ALICE, used, BOB.publicKey(), 100_000_000 + used, "for lunch")
                 .id()
                 .toString();
-        Page mempool = browser.desk();
+Page recipient = browser.desk();
+recipient.navigate("/address/" + address(BOB));
+Page mempool = browser.desk();
         mempool.navigate("/mempool");
 
         everyNode("/test/wait?nonce=" + used);
         assertThat(mempool.locator("tbody a[href$='/tx/" + id + "']")).isVisible();
-        Browser.picture(mempool, "mempool-en-light", false);
+assertThat(recipient.locator("#pending li")).containsText("the faucet");
+Browser.picture(mempool, "mempool-en-light", false);
         Page page = browser.desk();
         page.navigate("/tx/" + id);
-        assertThat(page.locator("h1 .chip")).hasText("waits to be mined");
+        assertThat(page.locator("h1 .chip")).hasText("waiting to be mined");
         assertThat(page.locator(".passport circle.pending")).hasCount(3);
+assertThat(page.locator(".upcoming .coin")).hasCount(1);
         everyNode("/test/mine");
 
-        assertThat(page.locator("h1 .chip")).hasText("confirmations 1");
+        assertThat(page.locator("h1 .chip")).hasText("1 confirmation");
         assertThat(page.locator(".passport circle.mined")).hasCount(3);
+assertThat(page.locator(".mined .coin")).hasCount(1);
+assertThat(recipient.locator("#pending li")).hasCount(0);
         assertThat(mempool.locator("tbody a[href$='/tx/" + id + "']")).hasCount(0);
         Browser.picture(page, "transaction-en-light", false);
     }
@@ -116,9 +121,9 @@ class BrowserTest extends BrowserStories {
         Browser.picture(tree, "tree-split-ja-dark", false);
         ask(2, "/test/follow");
 
-        assertThat(network.locator("#verdict")).containsText("3 nodes, one chain");
+        assertThat(network.locator("#verdict")).containsText("3 nodes agree");
         assertThat(network.locator("#map .spot.branch-1")).hasCount(0);
-        assertThat(tree.locator("#change")).hasText("node-3 が 1 ブロックを離れ、別の枝へ移りました。");
+        assertThat(tree.locator("#change")).hasText("node-3 が 1 ブロックを放棄し、別のブランチに切り替えました。");
         assertThat(tree.locator("#reorganisations tbody tr").first()).containsText("node-3");
         assertThat(tree.locator("#forest .block.branch-none")).hasCount(1);
         Browser.picture(tree, "tree-healed-ja-dark", false);
@@ -137,7 +142,8 @@ class BrowserTest extends BrowserStories {
         page.keyboard().press("Home");
 
         assertThat(page.locator("#forest .number").getByText(tip)).hasCount(0);
-        assertThat(page.locator("#now")).hasAttribute("aria-pressed", "false");
+assertThat(page.locator("#forest .number").getByText(Pattern.compile("^1$"))).hasCount(1);
+assertThat(page.locator("#now")).hasAttribute("aria-pressed", "false");
         assertThat(page).hasURL(Pattern.compile(".*/tree\\?at=[0-9]+"));
         page.locator("#now").click();
         assertThat(page.locator("#forest .number").getByText(tip)).isVisible();
@@ -169,7 +175,7 @@ class BrowserTest extends BrowserStories {
         page.locator("#play").click();
 
         assertThat(page.locator("#limited")).isVisible();
-        assertThat(page.locator("#limited")).containsText("There is too much to play all of it; it begins at");
+        assertThat(page.locator("#limited")).containsText("The replay starts at");
         assertThat(asked).hasSize(1 + REPLAY_PAGES);
         assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("ERR_FAILED"));
     }
@@ -236,8 +242,9 @@ class BrowserTest extends BrowserStories {
         page.keyboard().press("Enter");
         assertThat(page.locator("main")).isFocused();
         page.keyboard().press("Tab");
-        assertThat(page.locator("#verdict a").first()).isFocused();
-        page.keyboard().press("Tab");
+        assertThat(page.locator(".chain")).isFocused();
+page.locator("#break").focus();
+page.keyboard().press("Tab");
         assertThat(page.locator("#map .spot").first()).isFocused();
         page.keyboard().press("Enter");
 
@@ -275,7 +282,7 @@ class BrowserTest extends BrowserStories {
             assertThat(page.locator("main table, main dl, main svg").first()).isVisible();
         }
         page.navigate("/tree");
-        assertThat(page.locator("#drawing svg rect").first()).isVisible();
+        assertThat(page.locator("#drawing .body").first()).isVisible();
         page.locator(".themes button[value=dark]").click();
         assertThat(page.locator("html")).hasAttribute("data-theme", "dark");
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.explorer.api.AgreementInfo;
@@ -34,7 +35,7 @@ class DrawingsTest {
         AgreementInfo split = new AgreementInfo(
                 "split", 0, null, 2, List.of(branch("a3", "node-1", "node-2"), branch("b3", "node-3")));
 
-        TreeDrawing drawing = TreeDrawing.of(tree, split);
+        TreeDrawing drawing = TreeDrawing.of(tree, split, Long.MAX_VALUE);
 
         Map<String, String> colours = drawing.boxes().stream()
                 .collect(Collectors.toMap(box -> box.block().hash(), TreeDrawing.Box::branch));
@@ -85,6 +86,25 @@ class DrawingsTest {
         assertThat(Formats.magnitude(104_000)).isEqualTo("104.0 k");
         assertThat(Formats.magnitude(2.34)).isEqualTo("2.3");
     }
+
+@Test
+void shouldFoldALongSplitSoThatTheForkAndBothTipsStayVisible() {
+List<TreeBlockInfo> blocks = new ArrayList<>();
+for (int height = 40; height > 0; height--) {
+blocks.add(block("a" + height, "a" + (height - 1), height, true));
+if (height == 10) {
+blocks.add(new TreeBlockInfo("b10", "b9", 10, 0, "1", "miner", 0, false, List.of(new TreeInfo.NodeName("3", "node-3")), null, null, Map.of()));
+} else if (height > 1 && height < 10) {
+blocks.add(block("b" + height, height == 2 ? "a1" : "b" + (height - 1), height, false));
+}
+}
+AgreementInfo split = new AgreementInfo("split", 0, new AgreementInfo.CommonBlock("a1", 1, 0), 39, List.of(branch("a40", "node-1"), branch("b10", "node-3")));
+
+TreeDrawing drawing = TreeDrawing.of(new TreeInfo(0, "a40", blocks), split, Long.MAX_VALUE);
+
+assertThat(drawing.boxes()).extracting(box -> box.block().hash()).containsExactly("a40", "a39", "a38", "a10", "b10", "a2", "b2", "a1");
+assertThat(drawing.links()).filteredOn(TreeDrawing.Link::folded).extracting(TreeDrawing.Link::child).containsExactly("a38", "a10", "b10");
+}
 
     private static TreeBlockInfo block(String hash, String parent, long height, boolean canonical) {
         return new TreeBlockInfo(hash, parent, height, 0, "1", "miner", 0, canonical, List.of(), null, null, Map.of());

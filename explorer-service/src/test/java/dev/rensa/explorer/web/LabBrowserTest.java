@@ -28,6 +28,7 @@ class LabBrowserTest extends BrowserStories {
         page.keyboard().press("Enter");
         assertThat(page).hasURL(home + "lab");
         assertThat(page.locator("#odds tr")).hasCount(13);
+page.locator("#controls summary").press("Enter");
 
         page.locator("#lab-nodes tr").first().locator("input[value=right]").focus();
         page.keyboard().press("Space");
@@ -37,11 +38,18 @@ class LabBrowserTest extends BrowserStories {
         assertThat(page.locator("#report")).hasText("Done by all nodes (3)");
         assertThat(page.locator("#lab-links tbody tr")).hasCount(2);
         assertThat(page.locator("#lab-links .chip.bad").first()).hasText("cut");
-        Browser.picture(page, "lab-en-light", true);
+assertThat(page.locator("#map .handle.cut")).hasCount(2);
+Browser.picture(page, "lab-en-light", true);
+Browser.mustBeOpenToAll(page);
         page.locator("#lab-links button").first().click();
         assertThat(page.locator("#lab-links tbody tr")).hasCount(1);
         page.locator("#do-heal").click();
-        assertThat(page.locator("#lab-links .empty")).hasText("No link is disturbed.");
+assertThat(page.locator("#lab-links .empty")).hasText("No link is disturbed.");
+
+page.locator("#map .handle").first().press("Enter");
+assertThat(page.locator("#map .handle.cut")).isFocused();
+page.keyboard().press("Enter");
+assertThat(page.locator("#map .handle.cut")).hasCount(0);
     }
 
     /** Breaking links may well make a node unreachable for a moment. */
@@ -51,7 +59,8 @@ class LabBrowserTest extends BrowserStories {
         page.navigate("/lab");
         page.evaluate("window.neverReloaded = true");
         Locator side = page.locator("#lab-nodes tr").first().locator("input[value=right]");
-        side.check();
+page.locator("#controls summary").click();
+side.check();
         page.locator("summary").last().click();
         page.locator("#admin-key").fill("a key");
 
@@ -71,9 +80,10 @@ class LabBrowserTest extends BrowserStories {
     void shouldKeepTheFocusWhereAStepOfTheStoryWasOrdered() {
         Page page = browser.desk("en", ColorScheme.LIGHT);
         page.navigate("/lab");
-        page.locator("#begin button").click();
-        Locator next = page.locator("[data-story=next]");
-        assertThat(next).isEnabled();
+page.locator("#controls summary").click();
+page.locator("#begin button").click();
+        Locator next = page.locator("#story-main");
+        assertThat(next).hasText("Next step");
 
         next.focus();
         page.keyboard().press("Enter");
@@ -81,7 +91,7 @@ class LabBrowserTest extends BrowserStories {
         // The fakes mine nothing, so it goes no further.
         assertThat(page.locator(".tale .chip.bad")).isVisible();
         assertThat(page.locator("#story .trouble")).containsText("mined no block");
-        assertThat(next).isDisabled();
+        assertThat(next).hasText("Play again");
         assertThat(next).isFocused();
         page.context().close();
     }
@@ -100,7 +110,8 @@ class LabBrowserTest extends BrowserStories {
 
         assertThat(page.locator("#link-a option")).hasCount(3);
         assertThat(page.locator("#link-b option")).hasCount(3);
-        page.locator("#link-a").selectOption(new SelectOption().setIndex(0));
+page.locator("#controls summary").click();
+page.locator("#link-a").selectOption(new SelectOption().setIndex(0));
         page.locator("#link-b").selectOption(new SelectOption().setIndex(2));
         page.locator("#link button").click();
         assertThat(page.locator("#lab-links tbody tr")).hasCount(1);

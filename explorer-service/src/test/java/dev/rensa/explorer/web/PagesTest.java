@@ -1,5 +1,7 @@
 package dev.rensa.explorer.web;
 
+import java.util.Map;
+import java.util.List;
 import static dev.rensa.explorer.fixture.SplitNetwork.ABANDONED;
 import static dev.rensa.explorer.fixture.SplitNetwork.BEST;
 import static dev.rensa.explorer.fixture.SplitNetwork.HOSTILE;
@@ -53,7 +55,7 @@ class PagesTest {
         String byCookie = given().cookie("rensa-lang", "ja").get("/block/5").asString();
 
         assertThat(byBrowser).contains("<html lang=\"ja\"", "ノードが 2 本のチェーンに分かれています");
-        assertThat(byCookie).contains("取引ルート");
+        assertThat(byCookie).contains("トランザクションルート");
         given().get("/?lang=ja").then().cookie("rensa-lang", "ja").body(containsString("<html lang=\"ja\""));
         assertThat(given().header("Accept-Language", "ja").get("/?lang=en").asString())
                 .contains("<html lang=\"en\"");
@@ -108,14 +110,14 @@ class PagesTest {
 
     @Test
     void shouldShowATransactionThatWaits() {
-        assertThat(page("/tx/" + WAITING.id())).contains("waits to be mined");
+        assertThat(page("/tx/" + WAITING.id())).contains("waiting to be mined");
     }
 
     @Test
     void shouldLeadThroughALongHistory() {
         String first = page("/address/" + address(ALICE));
 
-        assertThat(first).contains("?after=").contains("From the beginning");
+        assertThat(first).contains("?after=").contains("Genesis allocation");
     }
 
     @Test
@@ -176,15 +178,15 @@ class PagesTest {
     @Test
     void shouldShowWhatBecameOfATransactionOnEachNode() {
         assertThat(page("/tx/" + WAITING.id()))
-                .contains("<svg", "admitted", "node-1", "waits-for-block", "as a test has it");
-        assertThat(page("/tx/" + HOSTILE.id())).contains("No node told of this transaction");
+                .contains("<svg", "accepted", "node-1", "waits-for-block", "as a test has it");
+        assertThat(page("/tx/" + HOSTILE.id())).contains("no history of this transaction");
     }
 
     @Test
     void shouldShowWhatTheNextBlockWillHold() {
         assertThat(page("/mempool"))
                 .contains(WAITING.id().toString(), "in the next block", "of 4.0 MiB")
-                .containsPattern("Of [12] transactions that can be mined now");
+                .containsPattern("(1 transaction is|2 transactions are) ready");
     }
 
     @Test
@@ -195,12 +197,63 @@ class PagesTest {
 
     @Test
     void shouldShowMinersAndChartsWithTheirTables() {
-        assertThat(page("/miners")).contains(address(MINER), "100.0 %", "<table");
+        assertThat(page("/miners")).contains(address(MINER), "Miners of the last 30 blocks", "100.0 %", "<table");
         assertThat(page("/charts?blocks=120"))
                 .contains("Blocks 0 to 30", "data-v=\"5.0\"", "data-table=\"series-table\"");
         problem("/charts?blocks=10001", 400, "from 1 to 10000");
         problem("/miners?blocks=x", 400, "whole number");
     }
+
+@Test
+void shouldExplainATransactionInJapanese() {
+assertThat(page("/tx/" + WAITING.id() + "?lang=ja")).contains("ブロックへの取り込みを待っています").doesNotContain("as a test has it");
+}
+
+@Test
+void shouldStartTheBalanceChartBeforeTheFirstChange() {
+assertThat(page("/address/" + address(ALICE))).contains("<tr data-key=\"4\">").doesNotContain("<tr data-key=\"0\">");
+}
+
+@Test
+void shouldFindEverythingAsThePagesPrintIt() {
+String abandoned = ABANDONED.tip().hash().toHex();
+Map.of("#5", BEST.at(5).hash().toHex(), "＃６", BEST.at(6).hash().toHex(), "0,007", BEST.at(7).hash().toHex(), address(BOB).substring(0, 8), address(BOB))
+.forEach((query, id) -> assertThat(found(query)).as(query).containsExactly(id));
+for (String id : List.of(abandoned, HOSTILE.id().toHex(), WAITING.id().toHex(), address(BOB))) {
+assertThat(found(Formats.shortened(id))).containsExactly(id);
+assertThat(found(id.substring(0, 8) + "…zzzzzz")).isEmpty();
+}
+}
+
+@Test
+void shouldNameAWrongChecksumAndOpenNoAccount() {
+String right = address(BOB);
+for (int at : new int[] {10, right.length() - 1}) {
+String mistyped = right.substring(0, at) + (right.charAt(at) == 'q' ? 'p' : 'q') + right.substring(at + 1);
+assertThat(found(mistyped)).isEmpty();
+assertThat(page("/search?q=" + mistyped)).contains("<p>Its checksum does not match");
+}
+}
+
+@Test
+void shouldCompressPagesAndSendOnlyChangedLinesAgain() {
+for (String path : List.of("/", "/api/tree", "/assets/map.js")) { get(path).then().header("Content-Encoding", "gzip"); }
+var first = given().header(PageChanges.VERSION_HEADER, "none").get("/blocks");
+var second = given().header(PageChanges.VERSION_HEADER, first.header(PageChanges.VERSION_HEADER)).get("/blocks");
+
+second.then().header("Content-Encoding", "gzip");
+assertThat(first.asString()).contains(BEST.tip().hash().toHex());
+assertThat(second.asString()).startsWith("[[0,").doesNotContain(BEST.tip().hash().toHex());
+}
+
+@Test
+void shouldOfferNoSamplePaymentsWithoutTestCoins() {
+assertThat(page("/")).doesNotContain("Generate traffic");
+given().post("/api/traffic").then().statusCode(409).body(containsString("no-test-coins"));
+given().header("Origin", "http://other.invalid").post("/api/traffic").then().statusCode(403);
+}
+
+private static List<String> found(String query) { return given().queryParam("q", query).get("/api/search").jsonPath().getList("results.id"); }
 
     private static ValidatableResponse preferences(String query) {
         return given().redirects()

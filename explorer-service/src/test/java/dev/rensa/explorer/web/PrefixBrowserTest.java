@@ -36,7 +36,7 @@ class PrefixBrowserTest extends BrowserStories {
         String next = "%,d".formatted(height() + 1);
         everyNode("/test/mine");
 
-        page.locator("#newest a").getByText(next).click();
+        page.locator("#drawing .number").getByText(next).click();
         assertThat(page.locator("h1")).containsText("Block " + next);
         page.locator(".language").click();
         assertThat(page.locator("h1")).containsText("ブロック " + next);

@@ -71,7 +71,7 @@ class QuorumPagesTest {
                     .doesNotContainPattern("(?i)\\b(mined|miners?|mining|hash"
                             + " rate|hashes|H/s|work|forks?|difficulty|confirmations?|branch(es)?"
                             + "|abandoned|reorganisations?)\\b");
-            assertThat(words(path, "ja")).as(path).doesNotContainPattern("採掘|承認数|枝|ハッシュ数|放棄|再編成|ツリー|仕事量");
+            assertThat(words(path, "ja")).as(path).doesNotContainPattern("マイナー|マイニング|承認数|ブランチ|ハッシュ数|放棄|再編成|ツリー|仕事量");
         }
         assertThat(words("/", "en")).contains("4 nodes agree; blocks are final", "Final after", "validator");
         assertThat(words("/", "ja")).contains("4 台のノードが一致し、ブロックは確定しています");
@@ -91,7 +91,7 @@ class QuorumPagesTest {
         assertThat(page).contains("Block 2 final").containsPattern("Proposed by node-\\d");
         assertThat(page).containsPattern("Votes node-\\d, node-\\d, node-\\d Skipped before it node-\\d");
         assertThat(words("/block/0", "en")).contains("Block 0 final").doesNotContain("Proposed by");
-        assertThat(words("/tx/" + PAYMENT.id(), "ja")).contains("取引 確定", "取引証明をダウンロード");
+        assertThat(words("/tx/" + PAYMENT.id(), "ja")).contains("トランザクション 確定", "支払い証明をダウンロード");
         get("/api/block/" + CHAIN.at(2).hash() + "/finality")
                 .then()
                 .statusCode(200)
@@ -120,7 +120,7 @@ class QuorumPagesTest {
                 .containsPattern("node-4 no lab \\d+ slot " + EVIDENCE_SLOT);
         behave(commanded, "silent").statusCode(200).body("done", is(true)).body("orders.name", contains("node-1"));
         assertThat(words("/lab", "en")).contains("Others skip the turns of the silent validators");
-        assertThat(words("/lab", "ja")).contains("沈黙するバリデータの順番は飛ばされます");
+        assertThat(words("/lab", "ja")).contains("沈黙するバリデーターの順番は飛ばされます");
         behave(commanded, "honest").statusCode(200).body("done", is(true));
 
         behave(commanded, "evil").statusCode(400).body("code", is("invalid-behaviour"));

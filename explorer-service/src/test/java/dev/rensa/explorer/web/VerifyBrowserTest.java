@@ -91,10 +91,10 @@ class VerifyBrowserTest extends BrowserStories {
         page.navigate("/verify");
 
         choose(page, "#receipt", receipt.replace(",", ", "));
-        assertThat(page.locator("#outcomes h2:visible")).hasText("取引証明は無効です");
+        assertThat(page.locator("#outcomes h2:visible")).hasText("支払い証明は無効です");
         assertThat(page.locator("#outcomes p:visible")).containsText("ノードが発行した形式ではありません");
         choose(page, "#receipt", receipt);
-        assertThat(page.locator("#outcomes h2:visible")).hasText("取引証明は有効です");
+        assertThat(page.locator("#outcomes h2:visible")).hasText("支払い証明は有効です");
         choose(
                 page,
                 "#genesis",
@@ -103,7 +103,7 @@ class VerifyBrowserTest extends BrowserStories {
         choose(page, "#genesis", "{}");
         assertThat(page.locator("#outcomes h2:visible")).hasText("検証できませんでした");
         choose(page, "#genesis", GenesisDocument.of(GENESIS).toJson());
-        assertThat(page.locator("#outcomes h2:visible")).hasText("取引証明は有効です");
+        assertThat(page.locator("#outcomes h2:visible")).hasText("支払い証明は有効です");
         Browser.picture(page, "verify-ja-dark", true);
     }
 

@@ -1,5 +1,7 @@
 package dev.rensa.network.status;
 
+import java.util.Optional;
+import java.util.Objects;
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.client.RefusedException;
 import dev.rensa.network.client.UnansweredException;
@@ -24,11 +26,15 @@ public final class Status {
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         List<StatusView> answers = new ArrayList<>();
+List<String> problems = new ArrayList<>();
         List<URI> nodes = NetworkSettings.read(Path.of(arguments[0])).nodes();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
             try {
-                StatusView status = new NodeClient(name, nodes.get(index)).status();
+                NodeClient node = new NodeClient(name, nodes.get(index));
+StatusView status = node.status();
+Optional<String> problem = status.role() == null ? Optional.empty() : Optional.ofNullable(node.validators().problem());
+problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".formatted(name, reason)));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
@@ -38,6 +44,7 @@ public final class Status {
             }
         }
         out.printf("%n  %s%n", verdict(answers));
+problems.forEach(problem -> out.printf("  %s%n", problem));
     }
 
     private static String line(StatusView status) {
@@ -47,7 +54,7 @@ public final class Status {
                         status.tip().substring(0, 16),
                         status.peers(),
                         status.mempoolTransactions(),
-                        status.mining().running() ? "mines" : "does not mine");
+                        Objects.requireNonNullElse(status.role(), status.mining().running() ? "mines" : "does not mine"));
     }
 
     /** What the answers say together; nodes on the way to the same tip differ for a moment, so this is no alarm. */
