@@ -13,12 +13,15 @@ class HouseRulesTest extends PackageRules {
             Map.entry("tree", Set.of("observe")),
             Map.entry("passport", Set.of("observe")),
             Map.entry("lab", Set.of("observe")),
-            Map.entry("traffic", Set.of("observe")), Map.entry("link", Set.of("observe")),
+            Map.entry("traffic", Set.of("observe")),
+            Map.entry("link", Set.of("observe")),
             Map.entry("quorum", Set.of("observe")),
             Map.entry("index", Set.of("observe")),
             Map.entry("history", Set.of("tree", "passport")),
             Map.entry("store", Set.of("tree", "passport", "index", "history")),
-            Map.entry("api", Set.of("observe", "tree", "passport", "link", "quorum", "lab", "traffic", "index", "history")),
+            Map.entry(
+                    "api",
+                    Set.of("observe", "tree", "passport", "link", "quorum", "lab", "traffic", "index", "history")),
             Map.entry("web", Set.of("api", "lab", "link", "traffic")),
             Map.entry(
                     "app",
@@ -31,7 +34,9 @@ class HouseRulesTest extends PackageRules {
                             "lab",
                             "index",
                             "history",
-                            "store", "traffic", "api")));
+                            "store",
+                            "traffic",
+                            "api")));
 
     HouseRulesTest() {
         super("dev.rensa.explorer", PACKAGES);

@@ -58,13 +58,17 @@ public class AccountReader {
                 page.entries().size() < PAGE ? null : Long.toString(page.last()));
     }
 
-/** The waiting transactions of an account, incoming ones first; none if no node answers. */
-public List<TransactionInfo> pending(String address) {
-String checked = chain.requireAddress(address);
-try { return nodes.waitingOf(checked).reversed().stream().limit(PAGE).toList(); } catch (ProblemException e) { return List.of(); }
-}
+    /** The waiting transactions of an account, incoming ones first; none if no node answers. */
+    public List<TransactionInfo> pending(String address) {
+        String checked = chain.requireAddress(address);
+        try {
+            return nodes.waitingOf(checked).reversed().stream().limit(PAGE).toList();
+        } catch (ProblemException e) {
+            return List.of();
+        }
+    }
 
-private static long place(String after) {
+    private static long place(String after) {
         if (!PLACE.matcher(after).matches()) {
             throw ProblemException.badRequest(
                     "invalid-height",
@@ -99,17 +103,22 @@ private static long place(String after) {
      *
      * @param points 2 to 1,000
      */
-    public BalancesInfo balances(String address, int points) { return balances(address, points, true); }
+    public BalancesInfo balances(String address, int points) {
+        return balances(address, points, true);
+    }
 
-/** The same from the block before the first change. The genesis may be years older than block 1. */
-public BalancesInfo balancesSinceFirstChange(String address, int points) { return balances(address, points, false); }
+    /** The same from the block before the first change. The genesis may be years older than block 1. */
+    public BalancesInfo balancesSinceFirstChange(String address, int points) {
+        return balances(address, points, false);
+    }
 
-private BalancesInfo balances(String address, int points, boolean fromGenesis) {
+    private BalancesInfo balances(String address, int points, boolean fromGenesis) {
         IndexCursor cursor = chain.cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         String text = new Address(cursor.genesis().addressPrefix(), key).toString();
         return history.account(key, MAX_STEPS)
-                .map(account -> new BalancesInfo(text, account.height(), account.whole(), series(account, key, points, fromGenesis)))
+                .map(account -> new BalancesInfo(
+                        text, account.height(), account.whole(), series(account, key, points, fromGenesis)))
                 .orElseGet(() -> new BalancesInfo(text, chain.tipHeight(), true, List.of()));
     }
 
@@ -128,14 +137,19 @@ private BalancesInfo balances(String address, int points, boolean fromGenesis) {
             balance -= entry.changeOf(key);
         }
         long start = account.entries().isEmpty() ? 1 : lowest - 1;
-if (account.whole() && fromGenesis) { addPoint(0, balance, down); } else if (account.whole() && start > 0 && start < account.height()) { addPoint(start, balance, down);
+        if (account.whole() && fromGenesis) {
+            addPoint(0, balance, down);
+        } else if (account.whole() && start > 0 && start < account.height()) {
+            addPoint(start, balance, down);
         }
         return thinned(down.reversed(), points);
     }
 
-    private void addPoint(long height, long balance, List<PointInfo> down) { queries.blockAt(height).ifPresent(block -> down.add(point(block, balance))); }
+    private void addPoint(long height, long balance, List<PointInfo> down) {
+        queries.blockAt(height).ifPresent(block -> down.add(point(block, balance)));
+    }
 
-private static PointInfo point(IndexedBlock block, long balance) {
+    private static PointInfo point(IndexedBlock block, long balance) {
         return new PointInfo(block.height(), block.header().timestampMillis(), balance);
     }
 

@@ -85,8 +85,10 @@ public final class ApiDetails implements OASFilter {
             fails(operation, 422, "The transaction violates a rule of the network.");
             fails(operation, 429, "The sender has too many waiting transactions.");
         }
-        if (method == PathItem.HttpMethod.POST && path.equals("/api/traffic")) { fails(operation, 409, "This network has no test coins."); }
-if (changes && path.startsWith("/api/lab")) {
+        if (method == PathItem.HttpMethod.POST && path.equals("/api/traffic")) {
+            fails(operation, 409, "This network has no test coins.");
+        }
+        if (changes && path.startsWith("/api/lab")) {
             fails(operation, 409, "The command conflicts with the current state.");
         }
         if (operation.getRequestBody() != null) {

@@ -25,10 +25,12 @@ public final class Labels {
     }
 
     /** All names by address. */
-Map<String, String> byAddress() { return Map.copyOf(byAddress); }
+    Map<String, String> byAddress() {
+        return Map.copyOf(byAddress);
+    }
 
-/** Names that contain a text, in any case, with their addresses. */
-List<Map.Entry<String, String>> find(String text) {
+    /** Names that contain a text, in any case, with their addresses. */
+    List<Map.Entry<String, String>> find(String text) {
         String wanted = text.toLowerCase(Locale.ROOT);
         return byLabel.entrySet().stream()
                 .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).contains(wanted))

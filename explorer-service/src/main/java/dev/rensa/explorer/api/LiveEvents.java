@@ -125,7 +125,8 @@ public final class LiveEvents {
         synchronized (this) {
             if (clients.size() >= MAX_CLIENTS) {
                 throw ProblemException.unavailable(
-                        "too-many-clients", "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later.");
+                        "too-many-clients",
+                        "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later.");
             }
         }
         return Multi.createFrom()

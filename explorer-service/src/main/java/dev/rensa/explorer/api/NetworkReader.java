@@ -119,7 +119,8 @@ public class NetworkReader {
         NodeQueries.Answer<MempoolPage> answer = questions
                 .mempool()
                 .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers", "The mempool is read from a node, and no node can be reached; /api/nodes says why."));
+                        "no-node-answers",
+                        "The mempool is read from a node, and no node can be reached; /api/nodes says why."));
         MempoolPage page = answer.value();
         StatusView status = answer.node().report().orElseThrow().status();
         return new MempoolInfo(

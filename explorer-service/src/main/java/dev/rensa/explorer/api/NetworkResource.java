@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public class NetworkResource {
 
-private static final int MAX_HEIGHTS = 200;
+    private static final int MAX_HEIGHTS = 200;
 
     private final NetworkReader network;
     private final Search search;
@@ -47,8 +47,19 @@ private static final int MAX_HEIGHTS = 200;
     /** The recent blocks of all nodes, on all branches. */
     @GET
     @Path("tree")
-    public TreeInfo tree(@Parameter(description = "Number of newest heights; all if absent", schema = @Schema(type = SchemaType.INTEGER, format = "int32", minimum = "1", maximum = "" + MAX_HEIGHTS)) @QueryParam("heights") @Nullable String heights) {
-return heights == null ? network.tree() : network.tree(Inputs.whole("heights", heights, 1, MAX_HEIGHTS));
+    public TreeInfo tree(
+            @Parameter(
+                            description = "Number of newest heights; all if absent",
+                            schema =
+                                    @Schema(
+                                            type = SchemaType.INTEGER,
+                                            format = "int32",
+                                            minimum = "1",
+                                            maximum = "" + MAX_HEIGHTS))
+                    @QueryParam("heights")
+                    @Nullable
+                    String heights) {
+        return heights == null ? network.tree() : network.tree(Inputs.whole("heights", heights, 1, MAX_HEIGHTS));
     }
 
     /** Whether the nodes agree on one chain, and where they part. */

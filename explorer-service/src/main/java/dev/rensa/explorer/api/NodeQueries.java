@@ -1,6 +1,5 @@
 package dev.rensa.explorer.api;
 
-import java.util.stream.Stream;
 import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
@@ -21,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Questions that only a node can answer. They go to a few nodes, best chain first, until one knows. */
 @ApplicationScoped
@@ -78,17 +78,25 @@ public class NodeQueries {
     }
 
     /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
-List<TransactionInfo> waitingIfKnown() {
-return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream().flatMap(answer -> answer.value().transactions().stream()).map(Views::told).toList();
-}
+    List<TransactionInfo> waitingIfKnown() {
+        return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
+                .flatMap(answer -> answer.value().transactions().stream())
+                .map(Views::told)
+                .toList();
+    }
 
-/** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
-List<TransactionInfo> waitingOf(String address) {
-List<TransactionInfo> sent = told(firstAnswer(client -> Optional.of(client.mempoolOf(address))));
-return Stream.concat(sent.stream(), waitingIfKnown().stream().filter(waiting -> address.equals(waiting.recipient()) && !address.equals(waiting.sender()))).toList();
-}
+    /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
+    List<TransactionInfo> waitingOf(String address) {
+        List<TransactionInfo> sent = told(firstAnswer(client -> Optional.of(client.mempoolOf(address))));
+        return Stream.concat(
+                        sent.stream(),
+                        waitingIfKnown().stream()
+                                .filter(waiting ->
+                                        address.equals(waiting.recipient()) && !address.equals(waiting.sender())))
+                .toList();
+    }
 
-private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
+    private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
         return answer.orElseThrow(NodeQueries::nobody).value().transactions().stream()
                 .map(Views::told)
                 .toList();

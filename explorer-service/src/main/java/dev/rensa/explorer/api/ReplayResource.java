@@ -99,8 +99,7 @@ public class ReplayResource {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest(
-                        "invalid-cursor", "after must be the `next` value of the previous page.");
+                throw ProblemException.badRequest("invalid-cursor", "after is the `next` value of the page before.");
             }
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));

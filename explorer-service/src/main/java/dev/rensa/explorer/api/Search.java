@@ -1,24 +1,22 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.protocol.crypto.TransactionId;
-import java.util.Map;
-import dev.rensa.explorer.tree.TreeKeeper;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import dev.rensa.explorer.passport.PassportBook;
-import java.util.stream.Stream;
 import dev.rensa.explorer.api.SearchInfo.Match;
 import dev.rensa.explorer.index.ChainQueries;
-import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.observe.NodeDirectory;
+import dev.rensa.explorer.passport.PassportBook;
+import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.crypto.TransactionId;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +36,14 @@ public class Search {
     private static final int MIN_PREFIX_DIGITS = 4;
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{" + MIN_PREFIX_DIGITS + ",64}");
-    
-/** Rows that are read to find the one whose end matches too. */
-private static final int MAX_CANDIDATES = 1_000;
 
-/** Characters of an address after the network's prefix. */
-private static final int ADDRESS_CHARACTERS = 60;
+    /** Rows that are read to find the one whose end matches too. */
+    private static final int MAX_CANDIDATES = 1_000;
 
-private static final int HASH_DIGITS = 64;
+    /** Characters of an address after the network's prefix. */
+    private static final int ADDRESS_CHARACTERS = 60;
+
+    private static final int HASH_DIGITS = 64;
 
     private final ChainQueries queries;
     private final NodeDirectory directory;
@@ -56,7 +54,15 @@ private static final int HASH_DIGITS = 64;
     private final PassportBook passports;
     private final NodeQueries nodes;
 
-    Search(ChainQueries queries, NodeDirectory directory, ChainReader chain, Labels labels, AddressNames names, TreeKeeper tree, PassportBook passports, NodeQueries nodes) {
+    Search(
+            ChainQueries queries,
+            NodeDirectory directory,
+            ChainReader chain,
+            Labels labels,
+            AddressNames names,
+            TreeKeeper tree,
+            PassportBook passports,
+            NodeQueries nodes) {
         this.queries = queries;
         this.directory = directory;
         this.chain = chain;
@@ -82,68 +88,101 @@ private static final int HASH_DIGITS = 64;
                             + ".");
         }
         String prefix = chain.cursor().genesis().addressPrefix();
-SearchTerm term = SearchTerm.of(query);
-List<Match> matches = new ArrayList<>();
-term.height().flatMap(queries::blockAt).ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
-Map<String, String> named = names.now();
-Optional<String> fault = addressFault(term, prefix);
-(fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet())).forEach(address -> matches.add(account(address, named.getOrDefault(address, address))));
-if (HEX.matcher(term.head()).matches()) {
-blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
-transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
-}
-labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
-findNodes(term, matches);
-new TreeMap<>(named).forEach((address, name) -> { if (term.occursIn(name)) { matches.add(account(address, name)); } });
-// One character may be missing from an address that was meant to be complete.
-boolean mistyped = matches.isEmpty() && term.head().startsWith(prefix + "1") && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
-return new SearchInfo(query, matches.stream().distinct().limit(MAX_RESULTS).toList(), mistyped ? fault.orElse(null) : null);
-}
+        SearchTerm term = SearchTerm.of(query);
+        List<Match> matches = new ArrayList<>();
+        term.height()
+                .flatMap(queries::blockAt)
+                .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
+        Map<String, String> named = names.now();
+        Optional<String> fault = addressFault(term, prefix);
+        (fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet()))
+                .forEach(address -> matches.add(account(address, named.getOrDefault(address, address))));
+        if (HEX.matcher(term.head()).matches()) {
+            blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
+            transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
+        }
+        labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
+        findNodes(term, matches);
+        new TreeMap<>(named).forEach((address, name) -> {
+            if (term.occursIn(name)) {
+                matches.add(account(address, name));
+            }
+        });
+        // One character may be missing from an address that was meant to be complete.
+        boolean mistyped = matches.isEmpty()
+                && term.head().startsWith(prefix + "1")
+                && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
+        return new SearchInfo(
+                query, matches.stream().distinct().limit(MAX_RESULTS).toList(), mistyped ? fault.orElse(null) : null);
+    }
 
-private static Optional<String> addressFault(SearchTerm term, String prefix) {
-try {
-Address.parse(term.head(), prefix);
-return Optional.empty();
-} catch (InvalidAddressException e) { return Optional.of(String.valueOf(e.getMessage())); }
-}
+    private static Optional<String> addressFault(SearchTerm term, String prefix) {
+        try {
+            Address.parse(term.head(), prefix);
+            return Optional.empty();
+        } catch (InvalidAddressException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
 
-private Stream<String> addresses(SearchTerm term, String prefix, Set<String> named) {
-return AddressPrefix.parse(term.head(), prefix).stream().flatMap(range -> {
-List<String> known = Stream.concat(named.stream(), queries.accountsBetween(range.lowest(), range.highest(), candidates(term)).stream().map(key -> new Address(prefix, key).toString())).filter(term::matches).toList();
-return known.isEmpty() && !term.tail().isEmpty() ? nodes.waitingIfKnown().stream().map(TransactionInfo::recipient).filter(term::matches) : known.stream();
-});
-}
+    private Stream<String> addresses(SearchTerm term, String prefix, Set<String> named) {
+        return AddressPrefix.parse(term.head(), prefix).stream().flatMap(range -> {
+            List<String> known = Stream.concat(
+                            named.stream(),
+                            queries.accountsBetween(range.lowest(), range.highest(), candidates(term)).stream()
+                                    .map(key -> new Address(prefix, key).toString()))
+                    .filter(term::matches)
+                    .toList();
+            return known.isEmpty() && !term.tail().isEmpty()
+                    ? nodes.waitingIfKnown().stream()
+                            .map(TransactionInfo::recipient)
+                            .filter(term::matches)
+                    : known.stream();
+        });
+    }
 
-/** Blocks of the best chain, then recent ones of all branches. */
-private Stream<Match> blocks(SearchTerm term) {
-return Stream.concat(
-queries.blocksByPrefix(term.head(), candidates(term)).stream().map(block -> block(block.hash().toHex(), block.height())),
-tree.snapshot().blocks().stream().map(block -> block(block.hash().toHex(), block.height())));
-}
+    /** Blocks of the best chain, then recent ones of all branches. */
+    private Stream<Match> blocks(SearchTerm term) {
+        return Stream.concat(
+                queries.blocksByPrefix(term.head(), candidates(term)).stream()
+                        .map(block -> block(block.hash().toHex(), block.height())),
+                tree.snapshot().blocks().stream()
+                        .map(block -> block(block.hash().toHex(), block.height())));
+    }
 
-/** Mined transactions, then those that wait or were undone. */
-private List<String> transactions(SearchTerm term) {
-List<String> known = Stream.concat(queries.transactionsByPrefix(term.head(), candidates(term)).stream(), passports.newestIds().stream())
-.map(TransactionId::toHex).filter(term::matches).toList();
-boolean onANode = known.isEmpty() && term.head().length() == HASH_DIGITS && nodes.transaction(TransactionId.fromHex(term.head())).isPresent();
-return onANode ? List.of(term.head()) : known;
-}
+    /** Mined transactions, then those that wait or were undone. */
+    private List<String> transactions(SearchTerm term) {
+        List<String> known = Stream.concat(
+                        queries.transactionsByPrefix(term.head(), candidates(term)).stream(),
+                        passports.newestIds().stream())
+                .map(TransactionId::toHex)
+                .filter(term::matches)
+                .toList();
+        boolean onANode = known.isEmpty()
+                && term.head().length() == HASH_DIGITS
+                && nodes.transaction(TransactionId.fromHex(term.head())).isPresent();
+        return onANode ? List.of(term.head()) : known;
+    }
 
-private static int candidates(SearchTerm term) { return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES; }
+    private static int candidates(SearchTerm term) {
+        return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES;
+    }
 
-private void findNodes(SearchTerm term, List<Match> matches) {
-directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
-String name = report.status().name();
-String key = report.status().nodeKey();
-if (term.occursIn(name) || (term.head().length() >= MIN_PREFIX_DIGITS && term.matches(key))) {
-matches.add(new Match("node", key, name, "/#node-" + key));
-}
-});
-}
+    private void findNodes(SearchTerm term, List<Match> matches) {
+        directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
+            String name = report.status().name();
+            String key = report.status().nodeKey();
+            if (term.occursIn(name) || (term.head().length() >= MIN_PREFIX_DIGITS && term.matches(key))) {
+                matches.add(new Match("node", key, name, "/#node-" + key));
+            }
+        });
+    }
 
-private static Match account(String address, String label) { return new Match("account", address, label, "/address/" + address); }
+    private static Match account(String address, String label) {
+        return new Match("account", address, label, "/address/" + address);
+    }
 
-private static Match block(String hash, long height) {
+    private static Match block(String hash, long height) {
         return new Match("block", hash, "#" + height, "/block/" + hash);
     }
 }

@@ -1,8 +1,8 @@
 package dev.rensa.explorer.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a search found.
@@ -11,7 +11,8 @@ import java.util.List;
  * @param addressProblem why a query that looks like a complete address is invalid, such as a wrong checksum
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record SearchInfo(String query, List<Match> results, @Nullable String addressProblem) {
+public record SearchInfo(
+        String query, List<Match> results, @Nullable String addressProblem) {
 
     /**
      * One match.

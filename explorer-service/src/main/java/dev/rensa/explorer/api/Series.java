@@ -45,7 +45,7 @@ public class Series {
         int size = (count + MAX_POINTS - 1) / MAX_POINTS;
         TreeSnapshot snapshot = tree.snapshot();
         Set<BlockHash> abandoned = snapshot.abandoned(directory.bestHead().map(Head::hash));
-List<Point> points = new ArrayList<>();
+        List<Point> points = new ArrayList<>();
         // From the newest group down, so that only the oldest one may be shorter.
         for (int end = blocks.size(); end > first; end -= size) {
             int begin = Math.max(first, end - size);

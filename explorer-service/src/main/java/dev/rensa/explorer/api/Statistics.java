@@ -11,11 +11,9 @@ import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.explorer.tree.TreeSnapshot;
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.crypto.BlockHash;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +59,7 @@ public class Statistics {
                 .sum();
         TreeSnapshot snapshot = tree.snapshot();
         int abandoned = snapshot.abandoned(directory.bestHead().map(Head::hash)).size();
-return new StatsInfo(
+        return new StatsInfo(
                 oldest.height(),
                 newest.height(),
                 blocks.size(),

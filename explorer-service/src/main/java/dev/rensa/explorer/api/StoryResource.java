@@ -57,8 +57,7 @@ public class StoryResource {
         guard.check(request);
         if (!book.begin(plan(LabResource.required(wish)), genesis())) {
             throw ProblemException.conflict(
-                    "story-under-way",
-                    "Another story is running. End it and wait for its current step.");
+                    "story-under-way", "Another story is running. End it and wait for its current step.");
         }
         return story();
     }

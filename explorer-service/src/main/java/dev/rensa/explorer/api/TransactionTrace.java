@@ -1,8 +1,9 @@
 package dev.rensa.explorer.api;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Everything that is known about a transaction, even if no node has it any more.
  *
@@ -10,17 +11,34 @@ import org.jspecify.annotations.Nullable;
  * @param gone whether it is neither on a node's chain nor in a mempool
  * @param replacedBy id of the transaction that took its nonce; absent if none is known
  */
-public record TransactionTrace(@Nullable TransactionInfo transaction, PassportInfo passport, boolean gone, @Nullable String replacedBy) {
+public record TransactionTrace(
+        @Nullable TransactionInfo transaction,
+        PassportInfo passport,
+        boolean gone,
+        @Nullable String replacedBy) {
 
-/** Hashes of the blocks that contain it, on any branch. */
-public List<String> blocks() {
-return Stream.concat(Stream.ofNullable(transaction == null ? null : transaction.status().block()), stamps().flatMap(stamp -> Stream.ofNullable(stamp.block()))).distinct().toList();
-}
+    /** Hashes of the blocks that contain it, on any branch. */
+    public List<String> blocks() {
+        return Stream.concat(
+                        Stream.ofNullable(
+                                transaction == null
+                                        ? null
+                                        : transaction.status().block()),
+                        stamps().flatMap(stamp -> Stream.ofNullable(stamp.block())))
+                .distinct()
+                .toList();
+    }
 
-/** Whether it was in a block before it vanished. */
-public boolean undone() { return gone && !blocks().isEmpty(); }
+    /** Whether it was in a block before it vanished. */
+    public boolean undone() {
+        return gone && !blocks().isEmpty();
+    }
 
-public boolean waiting() { return !gone && transaction != null && !transaction.status().confirmed(); }
+    public boolean waiting() {
+        return !gone && transaction != null && !transaction.status().confirmed();
+    }
 
-Stream<PassportInfo.StampInfo> stamps() { return passport.nodes().stream().flatMap(node -> node.stamps().stream()); }
+    Stream<PassportInfo.StampInfo> stamps() {
+        return passport.nodes().stream().flatMap(node -> node.stamps().stream());
+    }
 }

@@ -39,8 +39,7 @@ public class ValidatorsReader {
         chain.requireQuorum();
         return common().map(this::info)
                 .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers",
-                        "No reachable node reports its validators; /api/nodes says why."));
+                        "no-node-answers", "No reachable node reports its validators; /api/nodes says why."));
     }
 
     /** The validators; empty where blocks are mined, and while no node says anything. */

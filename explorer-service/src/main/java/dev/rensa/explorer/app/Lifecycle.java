@@ -1,12 +1,12 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.api.LiveEvents;
 import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.lab.LabOrders;
 import dev.rensa.explorer.lab.StoryBook;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.store.WriterLease;
+import dev.rensa.explorer.traffic.SampleTraffic;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -46,7 +46,8 @@ class Lifecycle {
             Instance<WriterLease> lease,
             Instance<HistoryKeeper> history,
             Instance<LabOrders> orders,
-            Instance<StoryBook> stories, Instance<SampleTraffic> traffic) {
+            Instance<StoryBook> stories,
+            Instance<SampleTraffic> traffic) {
         this.config = config;
         this.watch = watch;
         this.index = index;
@@ -121,10 +122,12 @@ class Lifecycle {
     }
 
     @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-void sendSamplePayments() { traffic.get().tick(); }
+    void sendSamplePayments() {
+        traffic.get().tick();
+    }
 
-@Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-void keepHistory() {
+    @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
+    void keepHistory() {
         history.get().write();
     }
 

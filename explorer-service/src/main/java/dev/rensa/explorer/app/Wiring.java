@@ -1,14 +1,12 @@
 package dev.rensa.explorer.app;
 
-import java.util.Random;
-import dev.rensa.explorer.api.WalletLink;
-import dev.rensa.explorer.traffic.SampleTraffic;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.explorer.api.AdminSettings;
 import dev.rensa.explorer.api.Labels;
 import dev.rensa.explorer.api.LiveEvents;
 import dev.rensa.explorer.api.LiveNetwork;
 import dev.rensa.explorer.api.PropagationEvents;
+import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.index.AccountHistory;
@@ -36,6 +34,7 @@ import dev.rensa.explorer.store.SqlChainStore;
 import dev.rensa.explorer.store.SqlHistoryStore;
 import dev.rensa.explorer.store.SqlReorganisationStore;
 import dev.rensa.explorer.store.WriterLease;
+import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.explorer.tree.ReorganisationWatch;
@@ -59,6 +58,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
@@ -179,15 +179,19 @@ class Wiring {
 
     @Produces
     @Singleton
-SampleTraffic traffic(NodeDirectory directory, ChainQueries queries) { return new SampleTraffic(directory, () -> queries.cursor().map(IndexCursor::genesis), new Random()); }
+    SampleTraffic traffic(NodeDirectory directory, ChainQueries queries) {
+        return new SampleTraffic(directory, () -> queries.cursor().map(IndexCursor::genesis), new Random());
+    }
 
-@Produces
-@Singleton
-WalletLink walletLink(ExplorerConfig config) { return new WalletLink(config.walletUrl()); }
+    @Produces
+    @Singleton
+    WalletLink walletLink(ExplorerConfig config) {
+        return new WalletLink(config.walletUrl());
+    }
 
-@Produces
-@Singleton
-Labels labels(ExplorerConfig config) {
+    @Produces
+    @Singleton
+    Labels labels(ExplorerConfig config) {
         return new Labels(config.labels());
     }
 

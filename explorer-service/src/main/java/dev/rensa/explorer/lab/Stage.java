@@ -91,8 +91,7 @@ final class Stage {
     @Nullable
     String clear() {
         Optional<String> cut = failure("did not heal its links", orders.heal());
-        Optional<String> still =
-                failure("did not restart its miner", orders.giveAll(resting(), LabNode::startMining));
+        Optional<String> still = failure("did not restart its miner", orders.giveAll(resting(), LabNode::startMining));
         return cut.or(() -> still)
                 .map(left -> left + ". It recovers automatically within " + STANDS.toMinutes() + " minutes.")
                 .orElse(null);

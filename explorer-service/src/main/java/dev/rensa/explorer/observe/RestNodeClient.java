@@ -131,10 +131,12 @@ public final class RestNodeClient implements NodeClient {
     }
 
     @Override
-    public AccountView account(String address) throws NodeTroubleException { return required(node -> node.account(address)); }
+    public AccountView account(String address) throws NodeTroubleException {
+        return required(node -> node.account(address));
+    }
 
-@Override
-public FeesView fees() throws NodeTroubleException {
+    @Override
+    public FeesView fees() throws NodeTroubleException {
         return required(NodeApi::fees);
     }
 

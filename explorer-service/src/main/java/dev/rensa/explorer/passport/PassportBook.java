@@ -119,8 +119,12 @@ public final class PassportBook implements ObservationListener {
         }
     }
 
-/** The ids of the newest transactions with stamps. */
-public synchronized List<TransactionId> newestIds() { return passports.sequencedKeySet().reversed().stream().limit(MAX_SEARCHED).toList(); }
+    /** The ids of the newest transactions with stamps. */
+    public synchronized List<TransactionId> newestIds() {
+        return passports.sequencedKeySet().reversed().stream()
+                .limit(MAX_SEARCHED)
+                .toList();
+    }
 
     /** How many transactions have stamps. */
     public synchronized int size() {

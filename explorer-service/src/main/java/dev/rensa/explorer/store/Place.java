@@ -17,7 +17,8 @@ final class Place {
 
     static long of(long height, int position) {
         if (position > POSITION_MASK || height > Long.MAX_VALUE >> POSITION_BITS) {
-            throw new IllegalArgumentException("transaction position out of range at height " + height + ", position " + position);
+            throw new IllegalArgumentException(
+                    "transaction position out of range at height " + height + ", position " + position);
         }
         return height << POSITION_BITS | position;
     }

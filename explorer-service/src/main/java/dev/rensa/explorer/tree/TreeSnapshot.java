@@ -1,6 +1,5 @@
 package dev.rensa.explorer.tree;
 
-import java.util.stream.Collectors;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The tree at one moment; immutable. */
 public final class TreeSnapshot {
@@ -50,16 +50,25 @@ public final class TreeSnapshot {
         return branch;
     }
 
-/**
- * The blocks that lost their height to a block of the best chain.
- *
- * @param best tip of that chain. The highest block is used if no node answers, or if the tree lacks the tip
- */
-public Set<BlockHash> abandoned(Optional<BlockHash> best) {
-Set<BlockHash> chain = best.flatMap(this::block).or(() -> newestFirst.stream().findFirst()).map(tip -> branch(tip.hash())).orElse(Set.of());
-Set<Long> heights = newestFirst.stream().filter(block -> chain.contains(block.hash())).map(TreeBlock::height).collect(Collectors.toSet());
-return newestFirst.stream().filter(block -> heights.contains(block.height()) && !chain.contains(block.hash())).map(TreeBlock::hash).collect(Collectors.toSet());
-}
+    /**
+     * The blocks that lost their height to a block of the best chain.
+     *
+     * @param best tip of that chain. The highest block is used if no node answers, or if the tree lacks the tip
+     */
+    public Set<BlockHash> abandoned(Optional<BlockHash> best) {
+        Set<BlockHash> chain = best.flatMap(this::block)
+                .or(() -> newestFirst.stream().findFirst())
+                .map(tip -> branch(tip.hash()))
+                .orElse(Set.of());
+        Set<Long> heights = newestFirst.stream()
+                .filter(block -> chain.contains(block.hash()))
+                .map(TreeBlock::height)
+                .collect(Collectors.toSet());
+        return newestFirst.stream()
+                .filter(block -> heights.contains(block.height()) && !chain.contains(block.hash()))
+                .map(TreeBlock::hash)
+                .collect(Collectors.toSet());
+    }
 
     /** The highest block that two branches share, as far as the tree knows them. */
     public Optional<TreeBlock> lastCommon(BlockHash one, BlockHash other) {

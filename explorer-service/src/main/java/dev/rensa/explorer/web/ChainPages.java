@@ -1,16 +1,15 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.TraceReader;
-import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.AccountReader;
 import dev.rensa.explorer.api.BlockInfo;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.FinalityReader;
-import dev.rensa.explorer.api.PassportReader;
 import dev.rensa.explorer.api.ProblemException;
 import dev.rensa.explorer.api.Search;
 import dev.rensa.explorer.api.SearchInfo;
+import dev.rensa.explorer.api.TraceReader;
 import dev.rensa.explorer.api.TransactionInfo;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.protocol.api.Problem;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -49,7 +48,8 @@ public class ChainPages {
             AccountReader accounts,
             TraceReader traces,
             Search search,
-            FinalityReader finality, Pictures pictures) {
+            FinalityReader finality,
+            Pictures pictures) {
         this.desk = desk;
         this.chain = chain;
         this.accounts = accounts;
@@ -98,7 +98,8 @@ public class ChainPages {
     public Response transaction(@Context HttpServerRequest request, @PathParam("id") String id) {
         return desk.page(request, "", reader -> {
             TransactionTrace trace = traces.trace(id);
-            return Pages.transaction(trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
+            return Pages.transaction(
+                    trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
         });
     }
 
@@ -113,7 +114,8 @@ public class ChainPages {
                 "",
                 reader -> Pages.account(
                         chain.account(address),
-                        accounts.balancesSinceFirstChange(address, BALANCES), after == null ? accounts.pending(address) : List.of(),
+                        accounts.balancesSinceFirstChange(address, BALANCES),
+                        after == null ? accounts.pending(address) : List.of(),
                         accounts.history(address, after),
                         after != null,
                         reader.ages()));

@@ -11,11 +11,11 @@ public interface FigureTexts {
     String nextBlock();
 
     @Message("{#if pending == 1}1 transaction is{#else}{pending} transactions are{/if} ready. The block will use "
- + "{bytes} of {capacity} ({share}).")
+            + "{bytes} of {capacity} ({share}).")
     String nextBlockText(int pending, String bytes, String capacity, String share);
 
     @Message("{queued} more {#if queued == 1}is{#else}are{/if} waiting for an earlier transaction of the same "
- + "sender.")
+            + "sender.")
     String queuedText(int queued);
 
     @Message("Mempool of")
@@ -46,7 +46,7 @@ public interface FigureTexts {
     String inNextBlock();
 
     @Message("{#if count == 0}No block has been mined yet{#else if count == 1}Miner of the last block{#else}Miners"
- + " of the last {count.grouped} blocks{/if}")
+            + " of the last {count.grouped} blocks{/if}")
     String minersTitle(int count);
 
     @Message("Share of the mined blocks")

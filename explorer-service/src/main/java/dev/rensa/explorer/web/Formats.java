@@ -92,8 +92,10 @@ final class Formats {
                 : text.substring(0, SHORT_HEAD) + "…" + text.substring(text.length() - SHORT_TAIL);
     }
 
-/** The start of an address, where its short form has no room. */
-static String beginning(String text) { return text.substring(0, Math.min(text.length(), SHORT_HEAD)) + "…"; }
+    /** The start of an address, where its short form has no room. */
+    static String beginning(String text) {
+        return text.substring(0, Math.min(text.length(), SHORT_HEAD)) + "…";
+    }
 
     /** For machines: ISO 8601. */
     static String iso(long millis) {

@@ -1,17 +1,14 @@
 package dev.rensa.explorer.web;
 
-import java.util.Optional;
-import dev.rensa.explorer.lab.StoryView;
-import dev.rensa.explorer.api.TraceReader;
-import dev.rensa.explorer.api.TransactionTrace;
-import java.util.ArrayList;
-import dev.rensa.explorer.api.ProblemException;
-import java.util.List;
 import dev.rensa.explorer.api.LabInfo;
 import dev.rensa.explorer.api.LabReader;
 import dev.rensa.explorer.api.NetworkReader;
+import dev.rensa.explorer.api.ProblemException;
+import dev.rensa.explorer.api.TraceReader;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.ValidatorsReader;
 import dev.rensa.explorer.lab.StoryBook;
+import dev.rensa.explorer.lab.StoryView;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -19,6 +16,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** The page of the lab. What it shows is whole without JavaScript; its orders go to the API, and need it. */
 @Path("/lab")
@@ -33,7 +33,14 @@ public class LabPages {
     private final Pictures pictures;
     private final TraceReader traces;
 
-    LabPages(PageRenderer desk, LabReader lab, StoryBook stories, NetworkReader network, ValidatorsReader validators, Pictures pictures, TraceReader traces) {
+    LabPages(
+            PageRenderer desk,
+            LabReader lab,
+            StoryBook stories,
+            NetworkReader network,
+            ValidatorsReader validators,
+            Pictures pictures,
+            TraceReader traces) {
         this.desk = desk;
         this.lab = lab;
         this.stories = stories;
@@ -47,17 +54,23 @@ public class LabPages {
     public Response lab(@Context HttpServerRequest request) {
         return desk.page(request, "lab", reader -> {
             LabInfo info = lab.lab();
-Optional<StoryView> story = stories.view();
-Optional<TransactionTrace> payment = story.map(view -> view.facts().payment()).flatMap(this::trace);
-List<ChainPicture.Coin> coins = new ArrayList<>();
-payment.ifPresent(trace -> coins.add(ChainPicture.Coin.of("payment", trace)));
-story.map(view -> view.facts().doubleSpend()).flatMap(this::trace).ifPresent(trace -> coins.add(ChainPicture.Coin.of("double-spend", trace)));
+            Optional<StoryView> story = stories.view();
+            Optional<TransactionTrace> payment =
+                    story.map(view -> view.facts().payment()).flatMap(this::trace);
+            List<ChainPicture.Coin> coins = new ArrayList<>();
+            payment.ifPresent(trace -> coins.add(ChainPicture.Coin.of("payment", trace)));
+            story.map(view -> view.facts().doubleSpend())
+                    .flatMap(this::trace)
+                    .ifPresent(trace -> coins.add(ChainPicture.Coin.of("double-spend", trace)));
             return Pages.lab(
                     info,
                     (info.nodes().size() + 1) / 2,
                     DisturbedLink.of(info),
                     NetworkPages.calm(network.agreement()),
-                    story.orElse(null), payment.orElse(null), pictures.newest(coins), pictures.map(),
+                    story.orElse(null),
+                    payment.orElse(null),
+                    pictures.newest(coins),
+                    pictures.map(),
                     validators
                             .ifKnown()
                             .map(known -> LyingValidators.of(known, info))
@@ -66,6 +79,12 @@ story.map(view -> view.facts().doubleSpend()).flatMap(this::trace).ifPresent(tra
         });
     }
 
-/** The lab stays usable while no node knows the transaction. */
-private Optional<TransactionTrace> trace(String id) { try { return Optional.of(traces.trace(id)); } catch (ProblemException e) { return Optional.empty(); } }
+    /** The lab stays usable while no node knows the transaction. */
+    private Optional<TransactionTrace> trace(String id) {
+        try {
+            return Optional.of(traces.trace(id));
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
 }

@@ -180,7 +180,7 @@ public interface LabTexts {
     String story();
 
     @Message("An attacker splits the network, pays a merchant on one side, and spends the same coins on the other "
- + "side.")
+            + "side.")
     String storyHelp();
 
     @Message("Confirmations the merchant waits for")
@@ -205,18 +205,15 @@ public interface LabTexts {
     String stepSplit();
 
     @Message("The attacker pays the merchant (green coin). On the other side, the same money goes back to the "
- + "attacker (red coin).")
+            + "attacker (red coin).")
     String stepPay();
 
     @Message("The merchant sees {confirmations} {#if confirmations == 1}confirmation{#else}confirmations{/if} and "
- + "hands over the goods. The attacker secretly mines {blocks} {#if blocks == 1}block{#else}blocks{/if}.")
+            + "hands over the goods. The attacker secretly mines {blocks} {#if blocks == 1}block{#else}blocks{/if}.")
     String stepMine(int confirmations, int blocks);
 
     @Message("The links are restored. The nodes reconnect and follow the branch with more work.")
     String stepHeal();
-
-
-
 
     @Message("failed")
     String stateFailed();
@@ -228,7 +225,7 @@ public interface LabTexts {
     String paymentStands();
 
     @Message("It had {confirmations} {#if confirmations == 1}confirmation{#else}confirmations{/if}, but the "
- + "attacker’s branch had more work. The merchant has lost both the goods and the coins.")
+            + "attacker’s branch had more work. The merchant has lost both the goods and the coins.")
     String paymentGone(long confirmations);
 
     @Message("Payment to the merchant")
@@ -237,10 +234,8 @@ public interface LabTexts {
     @Message("Payment to the attacker")
     String doubleSpend();
 
-
-
     @Message("The attacker has {share} of the hash rate. A real attack would succeed with a probability of "
- + "{exact}.")
+            + "{exact}.")
     String oddsHere(String share, String exact);
 
     @Message("Probability of a double spend")
@@ -288,80 +283,60 @@ public interface LabTexts {
     @Message("Click a link to cut or restore it.")
     String mapHelp();
 
-
     @Message("Click a node to stop or start its miner.")
     String minerHelp();
-
 
     @Message("Cut the link")
     String cutLink();
 
-
     @Message("Restore the link")
     String restoreLink();
-
 
     @Message("Stop the miner")
     String stopMiner();
 
-
     @Message("Start the miner")
     String startMiner();
-
 
     @Message("More controls: sides, delays, message loss")
     String controls();
 
-
     @Message("The double spend needs at least two nodes.")
     String needsTwo();
-
 
     @Message("Double spend with your own numbers (the attacker is on side B)")
     String custom();
 
-
     @Message("Play the double spend")
     String play();
-
 
     @Message("Play again")
     String playAgain();
 
-
     @Message("Copy link to this moment")
     String copyMoment();
-
 
     @Message("Fund")
     String nameFund();
 
-
     @Message("Split")
     String nameSplit();
-
 
     @Message("Pay")
     String namePay();
 
-
     @Message("Confirm")
     String nameMine();
-
 
     @Message("Reconnect")
     String nameHeal();
 
-
     @Message("Merchant")
     String merchantSide();
-
 
     @Message("Attacker")
     String attackerSide();
 
-
     @Message("This payment is still valid")
     String standsTitle();
-
 }

@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.FinalityReader;
@@ -10,6 +9,7 @@ import dev.rensa.explorer.api.Series;
 import dev.rensa.explorer.api.Statistics;
 import dev.rensa.explorer.api.StatsInfo;
 import dev.rensa.explorer.api.StatusInfo;
+import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.genesis.Genesis;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.DefaultValue;
@@ -56,7 +56,9 @@ public class NetworkPages {
             Statistics statistics,
             Series series,
             ReorganisationReader reorganisations,
-            FinalityReader finality, Pictures pictures, SampleTraffic traffic) {
+            FinalityReader finality,
+            Pictures pictures,
+            SampleTraffic traffic) {
         this.desk = desk;
         this.chain = chain;
         this.network = network;
@@ -120,7 +122,9 @@ public class NetworkPages {
         return desk.page(
                 request,
                 "miners",
-                reader -> Pages.miners(Statistics.requireBlocks(blocks), (int) Math.min(Statistics.requireBlocks(blocks), chain.tipHeight()),
+                reader -> Pages.miners(
+                        Statistics.requireBlocks(blocks),
+                        (int) Math.min(Statistics.requireBlocks(blocks), chain.tipHeight()),
                         statistics.miners(Statistics.requireBlocks(blocks)),
                         reader.ages()));
     }

@@ -34,7 +34,6 @@ public interface NetworkTexts {
     @Message("The map needs JavaScript.")
     String mapNeedsScript();
 
-
     @Message("Replay")
     String wholeTree();
 
@@ -63,7 +62,7 @@ public interface NetworkTexts {
     String replayLimited();
 
     @Message("Each box is a block, with the nodes whose tip it is. Each branch has a colour. Abandoned blocks are "
- + "grey.")
+            + "grey.")
     String treeHelp();
 
     @Message("%name switched to another branch. Abandoned blocks: %depth.")
@@ -101,7 +100,6 @@ public interface NetworkTexts {
 
     @Message("Received after")
     String heardAfter();
-
 
     @Message("Current state on each node")
     String explanations();
@@ -158,35 +156,27 @@ public interface NetworkTexts {
     String lab();
 
     @Message("{#if count == 0}empty{#else if count == 1}1 payment{#else if count < 1000}{count} "
- + "payments{#else}{count.grouped} tx{/if}")
+            + "payments{#else}{count.grouped} tx{/if}")
     String payments(int count);
-
 
     @Message("{count.grouped} waiting")
     String waitingCount(int count);
 
-
     @Message("Next block")
     String nextBlock();
-
 
     @Message("Genesis")
     String genesis();
 
-
     @Message("abandoned")
     String abandonedBlock();
-
 
     @Message("Generate traffic")
     String generate();
 
-
     @Message("Stop traffic")
     String stopTraffic();
 
-
     @Message("Break the network")
     String breakIt();
-
 }

@@ -1,13 +1,12 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.WalletLink;
-import java.net.URI;
-import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.AddressNames;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.LabReader;
+import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.ProblemException;
 import dev.rensa.explorer.api.ValidatorsReader;
+import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.genesis.Genesis;
 import io.quarkus.qute.TemplateInstance;
@@ -17,6 +16,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ class PageRenderer {
 
     private static final int REMEMBERED_SECONDS = (int) Duration.ofDays(365).toSeconds();
 
-private final PageChanges changes = new PageChanges();
+    private final PageChanges changes = new PageChanges();
     private final ChainReader chain;
     private final LabReader lab;
     private final ValidatorsReader validators;
@@ -35,7 +35,13 @@ private final PageChanges changes = new PageChanges();
     private final AddressNames names;
     private final WalletLink wallet;
 
-    PageRenderer(ChainReader chain, LabReader lab, ValidatorsReader validators, NetworkReader network, AddressNames names, WalletLink wallet) {
+    PageRenderer(
+            ChainReader chain,
+            LabReader lab,
+            ValidatorsReader validators,
+            NetworkReader network,
+            AddressNames names,
+            WalletLink wallet) {
         this.chain = chain;
         this.lab = lab;
         this.validators = validators;
@@ -48,19 +54,23 @@ private final PageChanges changes = new PageChanges();
         Reader reader = Reader.of(request);
         try {
             Response whole = answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
-String known = request.getHeader(PageChanges.VERSION_HEADER);
-return known == null ? whole : changesSince(known, whole);
+            String known = request.getHeader(PageChanges.VERSION_HEADER);
+            return known == null ? whole : changesSince(known, whole);
         } catch (ProblemException e) {
             return problem(reader, section, e.problem());
         }
     }
 
-private Response changesSince(String knownVersion, Response whole) {
-PageChanges.Change change = changes.since(knownVersion, (String) whole.getEntity());
-return Response.fromResponse(whole).type(MediaType.APPLICATION_JSON_TYPE.withCharset("UTF-8")).header(PageChanges.VERSION_HEADER, change.version()).entity(change.json()).build();
-}
+    private Response changesSince(String knownVersion, Response whole) {
+        PageChanges.Change change = changes.since(knownVersion, (String) whole.getEntity());
+        return Response.fromResponse(whole)
+                .type(MediaType.APPLICATION_JSON_TYPE.withCharset("UTF-8"))
+                .header(PageChanges.VERSION_HEADER, change.version())
+                .entity(change.json())
+                .build();
+    }
 
-Response problem(Reader reader, String section, Problem problem) {
+    Response problem(Reader reader, String section, Problem problem) {
         return answer(reader, section, problem.status(), Pages.problem(problem));
     }
 
@@ -75,7 +85,10 @@ Response problem(Reader reader, String section, Problem problem) {
                 genesis.map(Genesis::coinSymbol).orElse(""),
                 lab.isPresent(),
                 genesis.flatMap(Genesis::quorum).isPresent(),
-                validators.standstill().orElse(null), Pulse.of(network.nodes()), names.now(), wallet.url().map(URI::toString).orElse(null));
+                validators.standstill().orElse(null),
+                Pulse.of(network.nodes()),
+                names.now(),
+                wallet.url().map(URI::toString).orElse(null));
         Response.ResponseBuilder answer = Response.status(status)
                 .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")

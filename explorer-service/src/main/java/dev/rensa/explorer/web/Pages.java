@@ -1,7 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.traffic.SampleTraffic;
-import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.AccountHistoryInfo;
 import dev.rensa.explorer.api.AccountInfo;
 import dev.rensa.explorer.api.AgreementInfo;
@@ -9,16 +7,16 @@ import dev.rensa.explorer.api.BalancesInfo;
 import dev.rensa.explorer.api.BlockInfo;
 import dev.rensa.explorer.api.FinalityInfo;
 import dev.rensa.explorer.api.LabInfo;
-import dev.rensa.explorer.api.NodeInfo;
-import dev.rensa.explorer.api.PassportInfo;
 import dev.rensa.explorer.api.ReorganisationInfo;
 import dev.rensa.explorer.api.SearchInfo;
 import dev.rensa.explorer.api.SeriesInfo;
 import dev.rensa.explorer.api.StatsInfo;
 import dev.rensa.explorer.api.StatusInfo;
 import dev.rensa.explorer.api.TransactionInfo;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.ValidatorsInfo;
 import dev.rensa.explorer.lab.StoryView;
+import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.Problem;
 import io.quarkus.qute.CheckedTemplate;
@@ -38,7 +36,8 @@ final class Pages {
             NodeMap map,
             @Nullable StatsInfo stats,
             @Nullable Long latency,
-            ChainPicture picture, SampleTraffic.TrafficInfo traffic,
+            ChainPicture picture,
+            SampleTraffic.TrafficInfo traffic,
             List<TransactionInfo> transactions,
             Ages age);
 
@@ -66,7 +65,12 @@ final class Pages {
             TransactionTrace trace, @Nullable TransactionInfo transaction, @Nullable ChainPicture picture, Ages age);
 
     static native TemplateInstance account(
-            AccountInfo account, BalancesInfo balances, List<TransactionInfo> pending, AccountHistoryInfo history, boolean paged, Ages age);
+            AccountInfo account,
+            BalancesInfo balances,
+            List<TransactionInfo> pending,
+            AccountHistoryInfo history,
+            boolean paged,
+            Ages age);
 
     static native TemplateInstance search(SearchInfo found, Ages age);
 
@@ -75,7 +79,10 @@ final class Pages {
             int half,
             List<DisturbedLink> links,
             AgreementInfo agreement,
-            @Nullable StoryView story, @Nullable TransactionTrace payment, ChainPicture picture, NodeMap map,
+            @Nullable StoryView story,
+            @Nullable TransactionTrace payment,
+            ChainPicture picture,
+            NodeMap map,
             @Nullable LyingValidators liars,
             Ages age);
 

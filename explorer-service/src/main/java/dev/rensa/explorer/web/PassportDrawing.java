@@ -1,9 +1,9 @@
 package dev.rensa.explorer.web;
 
-import io.quarkus.qute.TemplateExtension;
 import dev.rensa.explorer.api.PassportInfo;
 import dev.rensa.explorer.api.PassportInfo.NodePages;
 import dev.rensa.explorer.api.PassportInfo.StampInfo;
+import io.quarkus.qute.TemplateExtension;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public record PassportDrawing(List<Row> rows, List<Tick> ticks, int width, int h
     public record Tick(int x, long millis) {}
 
     /** Null if no node told of the transaction. */
-@TemplateExtension(matchName = "drawing")
+    @TemplateExtension(matchName = "drawing")
     static @Nullable PassportDrawing of(PassportInfo passport) {
         Long first = passport.firstSeenMillis();
         if (first == null) {

@@ -1,47 +1,70 @@
 package dev.rensa.explorer.web;
 
-import java.util.Optional;
 import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.protocol.block.Block;
-import jakarta.enterprise.context.ApplicationScoped;
-import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.protocol.transaction.Transaction;
-import java.util.stream.Stream;
-import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.TreeInfo;
 import dev.rensa.explorer.link.LinkBook;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.Transaction;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Collects what the pictures of the chain and of the nodes show. */
 @ApplicationScoped
 class Pictures {
 
-/** Blocks that are drawn after the block of a payment; more would push it off a phone's screen. */
-private static final int BLOCKS_AFTER_PAYMENT = 2;
+    /** Blocks that are drawn after the block of a payment; more would push it off a phone's screen. */
+    private static final int BLOCKS_AFTER_PAYMENT = 2;
 
-private final NetworkReader network;
-private final ChainReader chain;
-private final LinkBook links;
+    private final NetworkReader network;
+    private final ChainReader chain;
+    private final LinkBook links;
 
-Pictures(NetworkReader network, ChainReader chain, LinkBook links) { this.network = network; this.chain = chain; this.links = links; }
+    Pictures(NetworkReader network, ChainReader chain, LinkBook links) {
+        this.network = network;
+        this.chain = chain;
+        this.links = links;
+    }
 
-NodeMap map() { return NodeMap.of(network.nodes(), links.links()); }
+    NodeMap map() {
+        return NodeMap.of(network.nodes(), links.links());
+    }
 
-ChainPicture newest(List<ChainPicture.Coin> coins) { TreeInfo tree = network.agreement().depth() > TreeDrawing.UNFOLDED_DEPTH ? network.tree() : network.tree(TreeDrawing.COLUMNS);
-return picture(tree, Long.MAX_VALUE, coins); }
+    ChainPicture newest(List<ChainPicture.Coin> coins) {
+        TreeInfo tree = network.agreement().depth() > TreeDrawing.UNFOLDED_DEPTH
+                ? network.tree()
+                : network.tree(TreeDrawing.COLUMNS);
+        return picture(tree, Long.MAX_VALUE, coins);
+    }
 
-/** The chain around a payment; empty if it neither waits nor is in a recent block. */
-Optional<ChainPicture> around(TransactionTrace trace) {
-ChainPicture.Coin coin = ChainPicture.Coin.of("payment", trace);
-if (coin.waiting()) { return Optional.of(newest(List.of(coin))); }
-TreeInfo tree = network.tree();
-return tree.blocks().stream().filter(block -> coin.blocks().contains(block.hash())).findFirst()
-.map(own -> picture(tree, own.height() + BLOCKS_AFTER_PAYMENT, List.of(coin)));
-}
+    /** The chain around a payment; empty if it neither waits nor is in a recent block. */
+    Optional<ChainPicture> around(TransactionTrace trace) {
+        ChainPicture.Coin coin = ChainPicture.Coin.of("payment", trace);
+        if (coin.waiting()) {
+            return Optional.of(newest(List.of(coin)));
+        }
+        TreeInfo tree = network.tree();
+        return tree.blocks().stream()
+                .filter(block -> coin.blocks().contains(block.hash()))
+                .findFirst()
+                .map(own -> picture(tree, own.height() + BLOCKS_AFTER_PAYMENT, List.of(coin)));
+    }
 
-private ChainPicture picture(TreeInfo tree, long maxHeight, List<ChainPicture.Coin> coins) {
-List<String> miners = network.nodes().stream().flatMap(node -> Stream.ofNullable(node.report())).map(report -> report.mining().miner()).distinct().toList();
-int bytes = chain.genesis().map(Genesis::maxBlockBytes).orElse(Block.MAX_TRANSACTION_BYTES);
-return new ChainPicture(TreeDrawing.of(tree, network.agreement(), maxHeight), miners, Math.max(1, bytes / Transaction.MIN_BYTES), coins);
-}
+    private ChainPicture picture(TreeInfo tree, long maxHeight, List<ChainPicture.Coin> coins) {
+        List<String> miners = network.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.report()))
+                .map(report -> report.mining().miner())
+                .distinct()
+                .toList();
+        int bytes = chain.genesis().map(Genesis::maxBlockBytes).orElse(Block.MAX_TRANSACTION_BYTES);
+        return new ChainPicture(
+                TreeDrawing.of(tree, network.agreement(), maxHeight),
+                miners,
+                Math.max(1, bytes / Transaction.MIN_BYTES),
+                coins);
+    }
 }

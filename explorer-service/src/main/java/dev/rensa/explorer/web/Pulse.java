@@ -1,10 +1,11 @@
 package dev.rensa.explorer.web;
 
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.NodeInfo;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Whether the network moves, for the headline.
  *
@@ -15,17 +16,34 @@ import java.util.List;
  */
 public record Pulse(List<NodeInfo> silent, @Nullable Long lastBlockMillis, int waiting, boolean nobodyMines) {
 
-static Pulse of(List<NodeInfo> nodes) {
-List<NodeInfo.ReportInfo> reports = nodes.stream().filter(node -> node.reachable() && Boolean.TRUE.equals(node.sameNetwork())).flatMap(node -> Stream.ofNullable(node.report())).toList();
-return new Pulse(
-nodes.stream().filter(node -> !node.reachable()).toList(),
-reports.stream().filter(report -> report.height() > 0).map(NodeInfo.ReportInfo::tipTimestampMillis).max(Long::compare).orElse(null),
-reports.stream().mapToInt(NodeInfo.ReportInfo::mempoolTransactions).max().orElse(0),
-!reports.isEmpty() && reports.stream().allMatch(report -> report.role() == null && !report.mining().running()));
-}
+    static Pulse of(List<NodeInfo> nodes) {
+        List<NodeInfo.ReportInfo> reports = nodes.stream()
+                .filter(node -> node.reachable() && Boolean.TRUE.equals(node.sameNetwork()))
+                .flatMap(node -> Stream.ofNullable(node.report()))
+                .toList();
+        return new Pulse(
+                nodes.stream().filter(node -> !node.reachable()).toList(),
+                reports.stream()
+                        .filter(report -> report.height() > 0)
+                        .map(NodeInfo.ReportInfo::tipTimestampMillis)
+                        .max(Long::compare)
+                        .orElse(null),
+                reports.stream()
+                        .mapToInt(NodeInfo.ReportInfo::mempoolTransactions)
+                        .max()
+                        .orElse(0),
+                !reports.isEmpty()
+                        && reports.stream()
+                                .allMatch(report -> report.role() == null
+                                        && !report.mining().running()));
+    }
 
-public boolean troubled() { return nobodyMines || !silent.isEmpty(); }
+    public boolean troubled() {
+        return nobodyMines || !silent.isEmpty();
+    }
 
-/** The nodes that answer, and those that do not. */
-public int total(AgreementInfo agreement) { return Branches.nodeCount(agreement) + silent.size(); }
+    /** The nodes that answer, and those that do not. */
+    public int total(AgreementInfo agreement) {
+        return Branches.nodeCount(agreement) + silent.size();
+    }
 }

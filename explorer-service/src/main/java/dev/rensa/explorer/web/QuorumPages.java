@@ -31,7 +31,8 @@ public class QuorumPages {
         return desk.page(
                 request,
                 "validators",
-                reader -> Pages.validators(validators.validators(), NetworkPages.calm(network.agreement()), reader.ages()));
+                reader -> Pages.validators(
+                        validators.validators(), NetworkPages.calm(network.agreement()), reader.ages()));
     }
 
     /** Without a network, too: a receipt and a genesis document suffice. */

@@ -32,8 +32,6 @@ public interface QuorumTexts {
     @Message("Final after")
     String latency();
 
-
-
     @Message("Each box is a final block. Flags mark each node’s newest block.")
     String treeHelp();
 
@@ -58,14 +56,11 @@ public interface QuorumTexts {
     @Message("Reward for")
     String rewardFor();
 
-
-
     @Message("In a block")
     String within();
 
     @Message("First in line")
     String firstInLine();
-
 
     @Message("Proposed by")
     String proposer();

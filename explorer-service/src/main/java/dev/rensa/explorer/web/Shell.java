@@ -1,10 +1,10 @@
 package dev.rensa.explorer.web;
 
-import java.util.Map;
 import dev.rensa.explorer.api.ValidatorsInfo.NodeProblem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +29,20 @@ public record Shell(
         String symbol,
         boolean lab,
         boolean quorum,
-        @Nullable NodeProblem standstill, Pulse pulse, Map<String, String> names, @Nullable String wallet) {
+        @Nullable NodeProblem standstill,
+        Pulse pulse,
+        Map<String, String> names,
+        @Nullable String wallet) {
 
-/** The public name of an address; null if it has none. */
-public @Nullable String nameOf(String account) { return names.get(account); }
+    /** The public name of an address; null if it has none. */
+    public @Nullable String nameOf(String account) {
+        return names.get(account);
+    }
 
-/** The public name of an address, or else its short form. */
-public String nameOrShort(String account) { return names.getOrDefault(account, Formats.shortened(account)); }
-
+    /** The public name of an address, or else its short form. */
+    public String nameOrShort(String account) {
+        return names.getOrDefault(account, Formats.shortened(account));
+    }
 
     /**
      * The way from the page to the explorer's first page, for all that it links to. It is relative, so it also holds where a proxy

@@ -74,7 +74,7 @@ public interface Texts {
     String agreementNone();
 
     @Message("{#if depth == 1}The last block of the best chain is{#else}The last {depth} blocks of the best chain "
- + "are{/if} not on every node.")
+            + "are{/if} not on every node.")
     String agreementDepth(long depth);
 
     @Message("Last common block:")
@@ -87,7 +87,7 @@ public interface Texts {
     String since();
 
     @Message("Start a network with <code>./rensa up</code>, or set <code>rensa.explorer.nodes</code> to the "
- + "addresses of its nodes. This page updates when a node answers.")
+            + "addresses of its nodes. This page updates when a node answers.")
     String noNodeHelp();
 
     @Message("Nodes")
@@ -158,7 +158,6 @@ public interface Texts {
 
     @Message("No transaction has been mined yet.")
     String noTransactionsYet();
-
 
     @Message("Block")
     String block();
@@ -256,7 +255,6 @@ public interface Texts {
     @Message("waiting for an earlier transaction, nonce {nonce}")
     String stateQueued(long nonce);
 
-
     @Message("In block")
     String inBlock();
 
@@ -344,61 +342,46 @@ public interface Texts {
     @Message("Wallet")
     String wallet();
 
-
     @Message("{count} of {total} nodes {#if count == 1}answers{#else}agree{/if}")
     String agreementSome(int count, int total);
-
 
     @Message("last block")
     String lastBlock();
 
-
     @Message("{#if count == 0}no payments{#else if count == 1}1 payment{#else}{count.grouped} payments{/if} "
- + "waiting")
+            + "waiting")
     String paymentsWaiting(int count);
-
 
     @Message("no node is mining")
     String nobodyMines();
 
-
     @Message("has not answered since")
     String silentSince();
-
 
     @Message("has not answered yet")
     String neverAnswered();
 
-
     @Message("{count} nodes do not answer.")
     String silentCount(int count);
-
 
     @Message("{count.grouped} {#if count == 1}confirmation{#else}confirmations{/if}")
     String confirmationCount(long count);
 
-
     @Message("{count.grouped} {#if count == 1}block{#else}blocks{/if}")
     String blockCount(long count);
-
 
     @Message("Pending")
     String pending();
 
-
     @Message("Name from your wallet, stored only in this browser")
     String ownName();
-
 
     @Message("Forget the names from my wallet")
     String forgetNames();
 
-
     @Message("Suggestions")
     String suggestions();
 
-
     @Message("Older and newer entries")
     String pagination();
-
 }

@@ -1,8 +1,5 @@
 package dev.rensa.explorer.web;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.TreeInfo;
 import dev.rensa.explorer.api.TreeInfo.NodeName;
@@ -12,7 +9,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The positions of blocks in the drawing: one column per height and one row per branch. The best chain has the first
@@ -22,41 +22,44 @@ import java.util.TreeMap;
  * @param nextX position of the next block; absent if the best tip is not drawn
  * @param width in the drawing's own units, which are pixels at full size
  */
-public record TreeDrawing(List<Box> boxes, List<Link> links, @Nullable Integer nextX, int shift, int width, int height) {
+public record TreeDrawing(
+        List<Box> boxes, List<Link> links, @Nullable Integer nextX, int shift, int width, int height) {
 
-/** Newest heights that are drawn. */
-static final int COLUMNS = 12;
+    /** Newest heights that are drawn. */
+    static final int COLUMNS = 12;
 
-/** A deeper disagreement is folded, so that the fork and all tips stay on the screen. */
-static final int UNFOLDED_DEPTH = 4;
+    /** A deeper disagreement is folded, so that the fork and all tips stay on the screen. */
+    static final int UNFOLDED_DEPTH = 4;
 
-/** Most rows. Further branches are left out; the API has them all. */
-static final int ROWS = 6;
+    /** Most rows. Further branches are left out; the API has them all. */
+    static final int ROWS = 6;
 
-// The template drawing.html uses the same sizes.
-private static final int BOX_WIDTH = 96;
-private static final int BOX_HEIGHT = 96;
-private static final int COLUMN_WIDTH = 116;
-private static final int LABEL_HEIGHT = 21;
-private static final int MARGIN = 12;
-private static final int TOP = 30;
-private static final int ROW_GAP = 38;
-private static final int MAX_FLAGS = 4;
-private static final int BLOCKS_BEFORE_TIP = 2;
+    // The template drawing.html uses the same sizes.
+    private static final int BOX_WIDTH = 96;
+    private static final int BOX_HEIGHT = 96;
+    private static final int COLUMN_WIDTH = 116;
+    private static final int LABEL_HEIGHT = 21;
+    private static final int MARGIN = 12;
+    private static final int TOP = 30;
+    private static final int ROW_GAP = 38;
+    private static final int MAX_FLAGS = 4;
+    private static final int BLOCKS_BEFORE_TIP = 2;
 
-/** Positions restart after this many heights, because browsers draw large coordinates inexactly. */
-private static final int HEIGHTS_PER_ORIGIN = 1_000;
+    /** Positions restart after this many heights, because browsers draw large coordinates inexactly. */
+    private static final int HEIGHTS_PER_ORIGIN = 1_000;
 
-/** A block at its position, with the flags of the nodes whose tip it is. */
-public record Box(TreeBlockInfo block, String branch, int x, int y, List<Label> labels) {
+    /** A block at its position, with the flags of the nodes whose tip it is. */
+    public record Box(TreeBlockInfo block, String branch, int x, int y, List<Label> labels) {
 
-public boolean abandoned() { return branch.equals("branch-none"); }
-}
+        public boolean abandoned() {
+            return branch.equals("branch-none");
+        }
+    }
 
-/** A node's name; {@code y} is relative to its block. */
-public record Label(String text, int y) {}
+    /** A node's name; {@code y} is relative to its block. */
+    public record Label(String text, int y) {}
 
-/** A line between two boxes, in the colour of the newer one's branch. A folded line skips blocks. */
+    /** A line between two boxes, in the colour of the newer one's branch. A folded line skips blocks. */
     public record Link(String child, String branch, boolean folded, int fromX, int fromY, int toX, int toY) {
         /** A curve that leaves and arrives level. */
         public String path() {
@@ -73,10 +76,14 @@ public record Label(String text, int y) {}
         }
         long highest = Math.min(maxHeight, tree.blocks().getFirst().height());
         List<Long> heights = heights(tree, agreement, highest);
-List<TreeBlockInfo> spanned = tree.blocks().stream().filter(block -> block.height() >= heights.getLast() && block.height() <= highest).toList();
-List<TreeBlockInfo> shown = spanned.stream().filter(block -> heights.contains(block.height())).toList();
-Map<String, String> branches = branches(tree.blocks(), agreement);
-Map<String, Integer> rows = rows(spanned, branches);
+        List<TreeBlockInfo> spanned = tree.blocks().stream()
+                .filter(block -> block.height() >= heights.getLast() && block.height() <= highest)
+                .toList();
+        List<TreeBlockInfo> shown = spanned.stream()
+                .filter(block -> heights.contains(block.height()))
+                .toList();
+        Map<String, String> branches = branches(tree.blocks(), agreement);
+        Map<String, Integer> rows = rows(spanned, branches);
         int[] tops = rowTops(shown, rows);
         Map<String, Box> boxes = new LinkedHashMap<>();
         for (TreeBlockInfo block : shown) {
@@ -89,32 +96,48 @@ Map<String, Integer> rows = rows(spanned, branches);
         }
         List<Box> ordered = List.copyOf(boxes.values());
         Box best = boxes.get(tree.best());
-Integer nextX = best == null ? null : best.x() + COLUMN_WIDTH;
-int left = ordered.getLast().x();
-int right = Math.max(ordered.getFirst().x(), nextX == null ? left : nextX);
-return new TreeDrawing(ordered, links(spanned, boxes), nextX, MARGIN - left, 2 * MARGIN + right - left + BOX_WIDTH, tops[tops.length - 1] - 2 * MARGIN);
-}
+        Integer nextX = best == null ? null : best.x() + COLUMN_WIDTH;
+        int left = ordered.getLast().x();
+        int right = Math.max(ordered.getFirst().x(), nextX == null ? left : nextX);
+        return new TreeDrawing(
+                ordered,
+                links(spanned, boxes),
+                nextX,
+                MARGIN - left,
+                2 * MARGIN + right - left + BOX_WIDTH,
+                tops[tops.length - 1] - 2 * MARGIN);
+    }
 
-/** The heights that have a column, highest first. */
-private static List<Long> heights(TreeInfo tree, AgreementInfo agreement, long highest) {
-AgreementInfo.CommonBlock common = agreement.lastCommon();
-boolean folded = agreement.depth() > UNFOLDED_DEPTH && highest == tree.blocks().getFirst().height();
-long afterFork = common == null ? 0 : common.height() + 1;
-return tree.blocks().stream().filter(block -> block.height() <= highest)
-.filter(block -> !folded || block.height() <= afterFork || block.height() >= highest - BLOCKS_BEFORE_TIP || !block.heads().isEmpty())
-.map(TreeBlockInfo::height).distinct().limit(COLUMNS).toList();
-}
+    /** The heights that have a column, highest first. */
+    private static List<Long> heights(TreeInfo tree, AgreementInfo agreement, long highest) {
+        AgreementInfo.CommonBlock common = agreement.lastCommon();
+        boolean folded = agreement.depth() > UNFOLDED_DEPTH
+                && highest == tree.blocks().getFirst().height();
+        long afterFork = common == null ? 0 : common.height() + 1;
+        return tree.blocks().stream()
+                .filter(block -> block.height() <= highest)
+                .filter(block -> !folded
+                        || block.height() <= afterFork
+                        || block.height() >= highest - BLOCKS_BEFORE_TIP
+                        || !block.heads().isEmpty())
+                .map(TreeBlockInfo::height)
+                .distinct()
+                .limit(COLUMNS)
+                .toList();
+    }
 
-/** The branch of each block that some node's chain holds: of those that share it, the best. */
+    /** The branch of each block that some node's chain holds: of those that share it, the best. */
     private static Map<String, String> branches(List<TreeBlockInfo> blocks, AgreementInfo agreement) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         blocks.forEach(block -> byHash.put(block.hash(), block));
         Map<String, String> branches = new HashMap<>();
         // No block is canonical while no node answers. The highest one is then the last known tip.
-TreeBlockInfo best = blocks.stream().filter(TreeBlockInfo::canonical).findFirst().orElse(blocks.getFirst());
-for (int i = 0; i < Math.max(1, agreement.branches().size()); i++) {
-TreeBlockInfo block = i == 0 ? best : byHash.get(agreement.branches().get(i).tip());
-while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) == null) {
+        TreeBlockInfo best =
+                blocks.stream().filter(TreeBlockInfo::canonical).findFirst().orElse(blocks.getFirst());
+        for (int i = 0; i < Math.max(1, agreement.branches().size()); i++) {
+            TreeBlockInfo block =
+                    i == 0 ? best : byHash.get(agreement.branches().get(i).tip());
+            while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) == null) {
                 block = byHash.get(block.parent());
             }
         }
@@ -126,7 +149,9 @@ while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) =
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         shown.forEach(block -> byHash.put(block.hash(), block));
         Map<String, Integer> rows = new HashMap<>();
-        shown.stream().filter(block -> Branches.branch(0).equals(branches.get(block.hash()))).forEach(block -> rows.put(block.hash(), 0));
+        shown.stream()
+                .filter(block -> Branches.branch(0).equals(branches.get(block.hash())))
+                .forEach(block -> rows.put(block.hash(), 0));
         Map<Integer, List<long[]>> taken = new TreeMap<>();
         for (TreeBlockInfo tip : shown) {
             if (rows.containsKey(tip.hash())) {
@@ -196,15 +221,20 @@ while (block != null && branches.putIfAbsent(block.hash(), Branches.branch(i)) =
     }
 
     private static List<Link> links(List<TreeBlockInfo> spanned, Map<String, Box> boxes) {
-Map<String, String> parents = new HashMap<>();
-spanned.forEach(block -> parents.put(block.hash(), block.parent()));
+        Map<String, String> parents = new HashMap<>();
+        spanned.forEach(block -> parents.put(block.hash(), block.parent()));
         List<Link> links = new ArrayList<>();
         for (Box box : boxes.values()) {
-Box parent = Stream.iterate(box.block().parent(), Objects::nonNull, parents::get).limit(spanned.size()).flatMap(hash -> Stream.ofNullable(boxes.get(hash))).findFirst().orElse(null);
+            Box parent = Stream.iterate(box.block().parent(), Objects::nonNull, parents::get)
+                    .limit(spanned.size())
+                    .flatMap(hash -> Stream.ofNullable(boxes.get(hash)))
+                    .findFirst()
+                    .orElse(null);
             if (parent != null) {
                 links.add(new Link(
                         box.block().hash(),
-                        box.branch(), box.block().height() - parent.block().height() > 1,
+                        box.branch(),
+                        box.block().height() - parent.block().height() > 1,
                         parent.x() + BOX_WIDTH,
                         parent.y() + BOX_HEIGHT / 2,
                         box.x(),

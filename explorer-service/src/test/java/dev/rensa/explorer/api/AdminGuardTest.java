@@ -35,7 +35,7 @@ class AdminGuardTest {
         AdminGuard open = new AdminGuard(new AdminSettings(Optional.empty(), Set.of("explorer.example")));
 
         assertThatThrownBy(() -> open.check(browser("explorer.example"), null))
-                .hasMessageContaining("nobody through a proxy");
+                .hasMessageContaining("not through a proxy");
     }
 
     private static RequestOrigin browser(String host) {

@@ -145,7 +145,9 @@ class EsploraApiTest {
                 .statusCode(200)
                 .body("id", equalTo(List.of(WAITING.id().toHex())));
         get("/api/address/" + address(ALICE) + "/txs/mempool").then().body("", hasSize(0));
-assertThat(get("/api/address/" + address(TestNetwork.CAROL) + "/txs/mempool").asString()).contains(WAITING.id().toHex());
+        assertThat(get("/api/address/" + address(TestNetwork.CAROL) + "/txs/mempool")
+                        .asString())
+                .contains(WAITING.id().toHex());
         get("/api/fee-estimates").then().statusCode(200).body("1", is(61));
     }
 

@@ -110,7 +110,7 @@ class SharedDatabaseTest {
         database.beAway(true);
         nanos.addAndGet(LEASE.toNanos());
         assertThatThrownBy(store::mayWrite).isInstanceOf(IndexStoreException.class);
-        assertThatThrownBy(store::mayWrite).hasMessageContaining("it is not known who writes");
+        assertThatThrownBy(store::mayWrite).hasMessageContaining("could not determine which explorer writes");
         database.beAway(false);
 
         // It is back, and not looked at yet.

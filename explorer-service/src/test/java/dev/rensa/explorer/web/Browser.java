@@ -167,8 +167,8 @@ final class Browser implements AutoCloseable {
     static void mustBeOpenToAll(Page page) {
         page.emulateMedia(in(ColorScheme.LIGHT));
         mustPass(page, axe(page));
-// axe runs this rule only on request.
-mustPass(page, axe(page).withRules(List.of("label-content-name-mismatch")));
+        // axe runs this rule only on request.
+        mustPass(page, axe(page).withRules(List.of("label-content-name-mismatch")));
         page.emulateMedia(in(ColorScheme.DARK));
         page.evaluate(TWO_FRAMES);
         mustPass(page, axe(page).withRules(List.of("color-contrast")));
@@ -187,9 +187,8 @@ mustPass(page, axe(page).withRules(List.of("label-content-name-mismatch")));
     }
 
     private static void mustPass(Page page, AxeBuilder axe) {
-        List<String> violations = axe.analyze().getViolations().stream()
-                .map(Browser::describe)
-                .toList();
+        List<String> violations =
+                axe.analyze().getViolations().stream().map(Browser::describe).toList();
         assertThat(violations).as(page.url()).isEmpty();
     }
 

@@ -72,26 +72,26 @@ class BrowserTest extends BrowserStories {
         String id = TestNetwork.transfer(ALICE, used, BOB.publicKey(), 100_000_000 + used, "for lunch")
                 .id()
                 .toString();
-Page recipient = browser.desk();
-recipient.navigate("/address/" + address(BOB));
-Page mempool = browser.desk();
+        Page recipient = browser.desk();
+        recipient.navigate("/address/" + address(BOB));
+        Page mempool = browser.desk();
         mempool.navigate("/mempool");
 
         everyNode("/test/wait?nonce=" + used);
         assertThat(mempool.locator("tbody a[href$='/tx/" + id + "']")).isVisible();
-assertThat(recipient.locator("#pending li")).containsText("the faucet");
-Browser.picture(mempool, "mempool-en-light", false);
+        assertThat(recipient.locator("#pending li")).containsText("the faucet");
+        Browser.picture(mempool, "mempool-en-light", false);
         Page page = browser.desk();
         page.navigate("/tx/" + id);
         assertThat(page.locator("h1 .chip")).hasText("waiting to be mined");
         assertThat(page.locator(".passport circle.pending")).hasCount(3);
-assertThat(page.locator(".upcoming .coin")).hasCount(1);
+        assertThat(page.locator(".upcoming .coin")).hasCount(1);
         everyNode("/test/mine");
 
         assertThat(page.locator("h1 .chip")).hasText("1 confirmation");
         assertThat(page.locator(".passport circle.mined")).hasCount(3);
-assertThat(page.locator(".mined .coin")).hasCount(1);
-assertThat(recipient.locator("#pending li")).hasCount(0);
+        assertThat(page.locator(".mined .coin")).hasCount(1);
+        assertThat(recipient.locator("#pending li")).hasCount(0);
         assertThat(mempool.locator("tbody a[href$='/tx/" + id + "']")).hasCount(0);
         Browser.picture(page, "transaction-en-light", false);
     }
@@ -142,8 +142,9 @@ assertThat(recipient.locator("#pending li")).hasCount(0);
         page.keyboard().press("Home");
 
         assertThat(page.locator("#forest .number").getByText(tip)).hasCount(0);
-assertThat(page.locator("#forest .number").getByText(Pattern.compile("^1$"))).hasCount(1);
-assertThat(page.locator("#now")).hasAttribute("aria-pressed", "false");
+        assertThat(page.locator("#forest .number").getByText(Pattern.compile("^1$")))
+                .hasCount(1);
+        assertThat(page.locator("#now")).hasAttribute("aria-pressed", "false");
         assertThat(page).hasURL(Pattern.compile(".*/tree\\?at=[0-9]+"));
         page.locator("#now").click();
         assertThat(page.locator("#forest .number").getByText(tip)).isVisible();
@@ -243,8 +244,8 @@ assertThat(page.locator("#now")).hasAttribute("aria-pressed", "false");
         assertThat(page.locator("main")).isFocused();
         page.keyboard().press("Tab");
         assertThat(page.locator(".chain")).isFocused();
-page.locator("#break").focus();
-page.keyboard().press("Tab");
+        page.locator("#break").focus();
+        page.keyboard().press("Tab");
         assertThat(page.locator("#map .spot").first()).isFocused();
         page.keyboard().press("Enter");
 

@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.explorer.api.AgreementInfo;
@@ -11,6 +10,7 @@ import dev.rensa.explorer.api.PassportInfo.NodePages;
 import dev.rensa.explorer.api.PassportInfo.StampInfo;
 import dev.rensa.explorer.api.TreeInfo;
 import dev.rensa.explorer.api.TreeInfo.TreeBlockInfo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,24 +87,46 @@ class DrawingsTest {
         assertThat(Formats.magnitude(2.34)).isEqualTo("2.3");
     }
 
-@Test
-void shouldFoldALongSplitSoThatTheForkAndBothTipsStayVisible() {
-List<TreeBlockInfo> blocks = new ArrayList<>();
-for (int height = 40; height > 0; height--) {
-blocks.add(block("a" + height, "a" + (height - 1), height, true));
-if (height == 10) {
-blocks.add(new TreeBlockInfo("b10", "b9", 10, 0, "1", "miner", 0, false, List.of(new TreeInfo.NodeName("3", "node-3")), null, null, Map.of()));
-} else if (height > 1 && height < 10) {
-blocks.add(block("b" + height, height == 2 ? "a1" : "b" + (height - 1), height, false));
-}
-}
-AgreementInfo split = new AgreementInfo("split", 0, new AgreementInfo.CommonBlock("a1", 1, 0), 39, List.of(branch("a40", "node-1"), branch("b10", "node-3")));
+    @Test
+    void shouldFoldALongSplitSoThatTheForkAndBothTipsStayVisible() {
+        List<TreeBlockInfo> blocks = new ArrayList<>();
+        for (int height = 40; height > 0; height--) {
+            blocks.add(block("a" + height, "a" + (height - 1), height, true));
+            if (height == 10) {
+                blocks.add(new TreeBlockInfo(
+                        "b10",
+                        "b9",
+                        10,
+                        0,
+                        "1",
+                        "miner",
+                        0,
+                        false,
+                        List.of(new TreeInfo.NodeName("3", "node-3")),
+                        null,
+                        null,
+                        Map.of()));
+            } else if (height > 1 && height < 10) {
+                blocks.add(block("b" + height, height == 2 ? "a1" : "b" + (height - 1), height, false));
+            }
+        }
+        AgreementInfo split = new AgreementInfo(
+                "split",
+                0,
+                new AgreementInfo.CommonBlock("a1", 1, 0),
+                39,
+                List.of(branch("a40", "node-1"), branch("b10", "node-3")));
 
-TreeDrawing drawing = TreeDrawing.of(new TreeInfo(0, "a40", blocks), split, Long.MAX_VALUE);
+        TreeDrawing drawing = TreeDrawing.of(new TreeInfo(0, "a40", blocks), split, Long.MAX_VALUE);
 
-assertThat(drawing.boxes()).extracting(box -> box.block().hash()).containsExactly("a40", "a39", "a38", "a10", "b10", "a2", "b2", "a1");
-assertThat(drawing.links()).filteredOn(TreeDrawing.Link::folded).extracting(TreeDrawing.Link::child).containsExactly("a38", "a10", "b10");
-}
+        assertThat(drawing.boxes())
+                .extracting(box -> box.block().hash())
+                .containsExactly("a40", "a39", "a38", "a10", "b10", "a2", "b2", "a1");
+        assertThat(drawing.links())
+                .filteredOn(TreeDrawing.Link::folded)
+                .extracting(TreeDrawing.Link::child)
+                .containsExactly("a38", "a10", "b10");
+    }
 
     private static TreeBlockInfo block(String hash, String parent, long height, boolean canonical) {
         return new TreeBlockInfo(hash, parent, height, 0, "1", "miner", 0, canonical, List.of(), null, null, Map.of());

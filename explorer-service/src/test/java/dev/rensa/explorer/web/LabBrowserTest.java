@@ -28,7 +28,7 @@ class LabBrowserTest extends BrowserStories {
         page.keyboard().press("Enter");
         assertThat(page).hasURL(home + "lab");
         assertThat(page.locator("#odds tr")).hasCount(13);
-page.locator("#controls summary").press("Enter");
+        page.locator("#controls summary").press("Enter");
 
         page.locator("#lab-nodes tr").first().locator("input[value=right]").focus();
         page.keyboard().press("Space");
@@ -38,18 +38,18 @@ page.locator("#controls summary").press("Enter");
         assertThat(page.locator("#report")).hasText("Done by all nodes (3)");
         assertThat(page.locator("#lab-links tbody tr")).hasCount(2);
         assertThat(page.locator("#lab-links .chip.bad").first()).hasText("cut");
-assertThat(page.locator("#map .handle.cut")).hasCount(2);
-Browser.picture(page, "lab-en-light", true);
-Browser.mustBeOpenToAll(page);
+        assertThat(page.locator("#map .handle.cut")).hasCount(2);
+        Browser.picture(page, "lab-en-light", true);
+        Browser.mustBeOpenToAll(page);
         page.locator("#lab-links button").first().click();
         assertThat(page.locator("#lab-links tbody tr")).hasCount(1);
         page.locator("#do-heal").click();
-assertThat(page.locator("#lab-links .empty")).hasText("No link is disturbed.");
+        assertThat(page.locator("#lab-links .empty")).hasText("No link is disturbed.");
 
-page.locator("#map .handle").first().press("Enter");
-assertThat(page.locator("#map .handle.cut")).isFocused();
-page.keyboard().press("Enter");
-assertThat(page.locator("#map .handle.cut")).hasCount(0);
+        page.locator("#map .handle").first().press("Enter");
+        assertThat(page.locator("#map .handle.cut")).isFocused();
+        page.keyboard().press("Enter");
+        assertThat(page.locator("#map .handle.cut")).hasCount(0);
     }
 
     /** Breaking links may well make a node unreachable for a moment. */
@@ -59,8 +59,8 @@ assertThat(page.locator("#map .handle.cut")).hasCount(0);
         page.navigate("/lab");
         page.evaluate("window.neverReloaded = true");
         Locator side = page.locator("#lab-nodes tr").first().locator("input[value=right]");
-page.locator("#controls summary").click();
-side.check();
+        page.locator("#controls summary").click();
+        side.check();
         page.locator("summary").last().click();
         page.locator("#admin-key").fill("a key");
 
@@ -80,8 +80,8 @@ side.check();
     void shouldKeepTheFocusWhereAStepOfTheStoryWasOrdered() {
         Page page = browser.desk("en", ColorScheme.LIGHT);
         page.navigate("/lab");
-page.locator("#controls summary").click();
-page.locator("#begin button").click();
+        page.locator("#controls summary").click();
+        page.locator("#begin button").click();
         Locator next = page.locator("#story-main");
         assertThat(next).hasText("Next step");
 
@@ -110,8 +110,8 @@ page.locator("#begin button").click();
 
         assertThat(page.locator("#link-a option")).hasCount(3);
         assertThat(page.locator("#link-b option")).hasCount(3);
-page.locator("#controls summary").click();
-page.locator("#link-a").selectOption(new SelectOption().setIndex(0));
+        page.locator("#controls summary").click();
+        page.locator("#link-a").selectOption(new SelectOption().setIndex(0));
         page.locator("#link-b").selectOption(new SelectOption().setIndex(2));
         page.locator("#link button").click();
         assertThat(page.locator("#lab-links tbody tr")).hasCount(1);

@@ -1,84 +1,86 @@
 package dev.rensa.explorer.web;
 
-import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.common.WithTestResource;
-import dev.rensa.explorer.fixture.LivingNetwork;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.net.URLEncoder;
-import org.junit.jupiter.api.Test;
-import io.quarkus.test.common.TestResourceScope;
-import com.microsoft.playwright.options.ColorScheme;
-import java.util.List;
-import com.microsoft.playwright.Page;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.rensa.explorer.fixture.TestNetwork.BOB;
 import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static io.restassured.RestAssured.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.explorer.fixture.LivingNetwork;
+import io.quarkus.test.common.TestResourceScope;
+import io.quarkus.test.common.WithTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 
 /** The headline, the suggestions of the search, and the names from a wallet. */
 @QuarkusTest
 @WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
 class OverviewBrowserTest extends BrowserStories {
 
-@Test
-void shouldNameASilentNodeAndKeepTheChainWhenNoneAnswers() {
-int abandoned = get("/api/stats").jsonPath().getInt("abandonedBlocks");
-Page page = browser.desk();
-page.navigate("/");
-assertThat(page.locator("#verdict.one")).containsText("last block");
+    @Test
+    void shouldNameASilentNodeAndKeepTheChainWhenNoneAnswers() {
+        int abandoned = get("/api/stats").jsonPath().getInt("abandonedBlocks");
+        Page page = browser.desk();
+        page.navigate("/");
+        assertThat(page.locator("#verdict.one")).containsText("last block");
 
-ask(1, "/test/stop");
-assertThat(page.locator("#verdict.lagging")).containsText("2 of 3 nodes agree");
-assertThat(page.locator("#verdict .silent")).containsText("node-2 has not answered since");
+        ask(1, "/test/stop");
+        assertThat(page.locator("#verdict.lagging")).containsText("2 of 3 nodes agree");
+        assertThat(page.locator("#verdict .silent")).containsText("node-2 has not answered since");
 
-everyNode("/test/stop");
-assertThat(page.locator("#verdict.none")).isVisible();
-assertThat(page.locator(".mined.branch-0")).hasCount(TreeDrawing.COLUMNS);
-assertThat(get("/api/stats").jsonPath().getInt("abandonedBlocks")).isEqualTo(abandoned);
-Browser.picture(page, "network-no-node", false);
-Browser.mustBeOpenToAll(page);
+        everyNode("/test/stop");
+        assertThat(page.locator("#verdict.none")).isVisible();
+        assertThat(page.locator(".mined.branch-0")).hasCount(TreeDrawing.COLUMNS);
+        assertThat(get("/api/stats").jsonPath().getInt("abandonedBlocks")).isEqualTo(abandoned);
+        Browser.picture(page, "network-no-node", false);
+        Browser.mustBeOpenToAll(page);
 
-everyNode("/test/start");
-assertThat(page.locator("#verdict.one")).containsText("3 nodes agree");
-untilSeen();
-}
+        everyNode("/test/start");
+        assertThat(page.locator("#verdict.one")).containsText("3 nodes agree");
+        untilSeen();
+    }
 
-@Test
-void shouldSuggestWhileTyping() {
-Page page = browser.desk();
-page.navigate("/search?q=nothing");
+    @Test
+    void shouldSuggestWhileTyping() {
+        Page page = browser.desk();
+        page.navigate("/search?q=nothing");
 
-page.locator(".search input").fill("the fau");
-assertThat(page.locator("#suggestions a")).containsText("the faucet");
-Browser.picture(page, "suggestions", false);
-Browser.mustBeOpenToAll(page);
-page.keyboard().press("ArrowDown");
-page.keyboard().press("Enter");
+        page.locator(".search input").fill("the fau");
+        assertThat(page.locator("#suggestions a")).containsText("the faucet");
+        Browser.picture(page, "suggestions", false);
+        Browser.mustBeOpenToAll(page);
+        page.keyboard().press("ArrowDown");
+        page.keyboard().press("Enter");
 
-assertThat(page.locator("h1")).containsText("the faucet");
-}
+        assertThat(page.locator("h1")).containsText("the faucet");
+    }
 
-@Test
-void shouldShowTheNamesOfAWalletAsTextAndKeepThemInTheBrowser() {
-String name = "<b>Robert</b>";
-Page page = browser.desk("en", ColorScheme.LIGHT);
-List<String> requests = new CopyOnWriteArrayList<>();
-page.onRequest(request -> requests.add(request.url().split("#", 2)[0]));
+    @Test
+    void shouldShowTheNamesOfAWalletAsTextAndKeepThemInTheBrowser() {
+        String name = "<b>Robert</b>";
+        Page page = browser.desk("en", ColorScheme.LIGHT);
+        List<String> requests = new CopyOnWriteArrayList<>();
+        page.onRequest(request -> requests.add(request.url().split("#", 2)[0]));
 
-page.navigate("/#names=" + URLEncoder.encode("{\"%s\":\"%s\"}".formatted(address(BOB), name), StandardCharsets.UTF_8));
-assertThat(page.locator("#latest .own-name").first()).hasText(name);
-assertThat(page).hasURL(home);
+        page.navigate("/#names="
+                + URLEncoder.encode("{\"%s\":\"%s\"}".formatted(address(BOB), name), StandardCharsets.UTF_8));
+        assertThat(page.locator("#latest .own-name").first()).hasText(name);
+        assertThat(page).hasURL(home);
 
-page.navigate("/blocks#names=%7Bdamaged");
-page.locator(".search input").fill(name);
-page.locator("#suggestions a").click();
-assertThat(page.locator("h1 .own-name")).hasText(name);
-assertThat(requests).noneMatch(url -> url.contains("Robert"));
+        page.navigate("/blocks#names=%7Bdamaged");
+        page.locator(".search input").fill(name);
+        page.locator("#suggestions a").click();
+        assertThat(page.locator("h1 .own-name")).hasText(name);
+        assertThat(requests).noneMatch(url -> url.contains("Robert"));
 
-page.locator("#forget-names").click();
-page.reload();
-assertThat(page.locator(".own-name")).hasCount(0);
-}
+        page.locator("#forget-names").click();
+        page.reload();
+        assertThat(page.locator(".own-name")).hasCount(0);
+    }
 }

@@ -1,7 +1,5 @@
 package dev.rensa.explorer.web;
 
-import java.util.Map;
-import java.util.List;
 import static dev.rensa.explorer.fixture.SplitNetwork.ABANDONED;
 import static dev.rensa.explorer.fixture.SplitNetwork.BEST;
 import static dev.rensa.explorer.fixture.SplitNetwork.HOSTILE;
@@ -23,6 +21,8 @@ import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -204,56 +204,78 @@ class PagesTest {
         problem("/miners?blocks=x", 400, "whole number");
     }
 
-@Test
-void shouldExplainATransactionInJapanese() {
-assertThat(page("/tx/" + WAITING.id() + "?lang=ja")).contains("ブロックへの取り込みを待っています").doesNotContain("as a test has it");
-}
+    @Test
+    void shouldExplainATransactionInJapanese() {
+        assertThat(page("/tx/" + WAITING.id() + "?lang=ja"))
+                .contains("ブロックへの取り込みを待っています")
+                .doesNotContain("as a test has it");
+    }
 
-@Test
-void shouldStartTheBalanceChartBeforeTheFirstChange() {
-assertThat(page("/address/" + address(ALICE))).contains("<tr data-key=\"4\">").doesNotContain("<tr data-key=\"0\">");
-}
+    @Test
+    void shouldStartTheBalanceChartBeforeTheFirstChange() {
+        assertThat(page("/address/" + address(ALICE)))
+                .contains("<tr data-key=\"4\">")
+                .doesNotContain("<tr data-key=\"0\">");
+    }
 
-@Test
-void shouldFindEverythingAsThePagesPrintIt() {
-String abandoned = ABANDONED.tip().hash().toHex();
-Map.of("#5", BEST.at(5).hash().toHex(), "＃６", BEST.at(6).hash().toHex(), "0,007", BEST.at(7).hash().toHex(), address(BOB).substring(0, 8), address(BOB))
-.forEach((query, id) -> assertThat(found(query)).as(query).containsExactly(id));
-for (String id : List.of(abandoned, HOSTILE.id().toHex(), WAITING.id().toHex(), address(BOB))) {
-assertThat(found(Formats.shortened(id))).containsExactly(id);
-assertThat(found(id.substring(0, 8) + "…zzzzzz")).isEmpty();
-}
-}
+    @Test
+    void shouldFindEverythingAsThePagesPrintIt() {
+        String abandoned = ABANDONED.tip().hash().toHex();
+        Map.of(
+                        "#5",
+                        BEST.at(5).hash().toHex(),
+                        "＃６",
+                        BEST.at(6).hash().toHex(),
+                        "0,007",
+                        BEST.at(7).hash().toHex(),
+                        address(BOB).substring(0, 8),
+                        address(BOB))
+                .forEach((query, id) -> assertThat(found(query)).as(query).containsExactly(id));
+        for (String id : List.of(abandoned, HOSTILE.id().toHex(), WAITING.id().toHex(), address(BOB))) {
+            assertThat(found(Formats.shortened(id))).containsExactly(id);
+            assertThat(found(id.substring(0, 8) + "…zzzzzz")).isEmpty();
+        }
+    }
 
-@Test
-void shouldNameAWrongChecksumAndOpenNoAccount() {
-String right = address(BOB);
-for (int at : new int[] {10, right.length() - 1}) {
-String mistyped = right.substring(0, at) + (right.charAt(at) == 'q' ? 'p' : 'q') + right.substring(at + 1);
-assertThat(found(mistyped)).isEmpty();
-assertThat(page("/search?q=" + mistyped)).contains("<p>Its checksum does not match");
-}
-}
+    @Test
+    void shouldNameAWrongChecksumAndOpenNoAccount() {
+        String right = address(BOB);
+        for (int at : new int[] {10, right.length() - 1}) {
+            String mistyped = right.substring(0, at) + (right.charAt(at) == 'q' ? 'p' : 'q') + right.substring(at + 1);
+            assertThat(found(mistyped)).isEmpty();
+            assertThat(page("/search?q=" + mistyped)).contains("<p>Its checksum does not match");
+        }
+    }
 
-@Test
-void shouldCompressPagesAndSendOnlyChangedLinesAgain() {
-for (String path : List.of("/", "/api/tree", "/assets/map.js")) { get(path).then().header("Content-Encoding", "gzip"); }
-var first = given().header(PageChanges.VERSION_HEADER, "none").get("/blocks");
-var second = given().header(PageChanges.VERSION_HEADER, first.header(PageChanges.VERSION_HEADER)).get("/blocks");
+    @Test
+    void shouldCompressPagesAndSendOnlyChangedLinesAgain() {
+        for (String path : List.of("/", "/api/tree", "/assets/map.js")) {
+            get(path).then().header("Content-Encoding", "gzip");
+        }
+        var first = given().header(PageChanges.VERSION_HEADER, "none").get("/blocks");
+        var second = given().header(PageChanges.VERSION_HEADER, first.header(PageChanges.VERSION_HEADER))
+                .get("/blocks");
 
-second.then().header("Content-Encoding", "gzip");
-assertThat(first.asString()).contains(BEST.tip().hash().toHex());
-assertThat(second.asString()).startsWith("[[0,").doesNotContain(BEST.tip().hash().toHex());
-}
+        second.then().header("Content-Encoding", "gzip");
+        assertThat(first.asString()).contains(BEST.tip().hash().toHex());
+        assertThat(second.asString())
+                .startsWith("[[0,")
+                .doesNotContain(BEST.tip().hash().toHex());
+    }
 
-@Test
-void shouldOfferNoSamplePaymentsWithoutTestCoins() {
-assertThat(page("/")).doesNotContain("Generate traffic");
-given().post("/api/traffic").then().statusCode(409).body(containsString("no-test-coins"));
-given().header("Origin", "http://other.invalid").post("/api/traffic").then().statusCode(403);
-}
+    @Test
+    void shouldOfferNoSamplePaymentsWithoutTestCoins() {
+        assertThat(page("/")).doesNotContain("Generate traffic");
+        given().post("/api/traffic").then().statusCode(409).body(containsString("no-test-coins"));
+        given().header("Origin", "http://other.invalid")
+                .post("/api/traffic")
+                .then()
+                .statusCode(403);
+    }
 
-private static List<String> found(String query) { return given().queryParam("q", query).get("/api/search").jsonPath().getList("results.id"); }
+    private static List<String> found(String query) {
+        return given().queryParam("q", query).get("/api/search").jsonPath().getList("results.id");
+    }
 
     private static ValidatableResponse preferences(String query) {
         return given().redirects()

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(value = LivingNetwork.class, scope = TestResourceScope.MATCHING_RESOURCES)
 class PrefixTest {
 
-    private static final Pattern ADDRESS = Pattern.compile("(?:href|src|action)=\"([^\"#][^\"]*)\"");
+    private static final Pattern ADDRESS = Pattern.compile(" (?:href|src|action)=\"([^\"#][^\"]*)\"");
 
     /** Two addresses that differ in these only lead to the same kind of page. */
     private static final Pattern NAMES = Pattern.compile("[0-9a-f]{64}|rns1[0-9a-z]+|[0-9]+(?=$|[?&])|to=[^&]*");

@@ -58,6 +58,11 @@ public final class LocalExplorer implements AutoCloseable {
         return explorer;
     }
 
+    /** Lets its menu link to a wallet, from the next start on. */
+    public void linkTo(LocalWallet wallet) {
+        settings.put("rensa.explorer.wallet-url", wallet.url().toString());
+    }
+
     /** Starts the process without waiting for it. */
     public void start() {
         process = ServiceProcess.start(name, "explorer-service", log, settings);

@@ -1,7 +1,5 @@
 package dev.rensa.network.status;
 
-import java.util.Optional;
-import java.util.Objects;
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.client.RefusedException;
 import dev.rensa.network.client.UnansweredException;
@@ -13,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Prints where each node of the running network stands, and whether they agree. */
 public final class Status {
@@ -24,17 +24,23 @@ public final class Status {
      * @param arguments path of the settings that {@code ./rensa up} wrote
      */
     public static void main(String[] arguments) {
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        print(
+                NetworkSettings.read(Path.of(arguments[0])).nodes(),
+                new PrintStream(System.out, true, StandardCharsets.UTF_8));
+    }
+
+    static void print(List<URI> nodes, PrintStream out) {
         List<StatusView> answers = new ArrayList<>();
-List<String> problems = new ArrayList<>();
-        List<URI> nodes = NetworkSettings.read(Path.of(arguments[0])).nodes();
+        List<String> problems = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {
             String name = NetworkSettings.nodeName(index);
             try {
                 NodeClient node = new NodeClient(name, nodes.get(index));
-StatusView status = node.status();
-Optional<String> problem = status.role() == null ? Optional.empty() : Optional.ofNullable(node.validators().problem());
-problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".formatted(name, reason)));
+                StatusView status = node.status();
+                Optional<String> problem = status.role() == null
+                        ? Optional.empty()
+                        : Optional.ofNullable(node.validators().problem());
+                problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".formatted(name, reason)));
                 answers.add(status);
                 out.printf("  %-10s %s%n", name, line(status));
             } catch (UnansweredException e) {
@@ -44,7 +50,7 @@ problem.ifPresent(reason -> problems.add("No block becomes final on %s: %s".form
             }
         }
         out.printf("%n  %s%n", verdict(answers));
-problems.forEach(problem -> out.printf("  %s%n", problem));
+        problems.forEach(problem -> out.printf("  %s%n", problem));
     }
 
     private static String line(StatusView status) {
@@ -54,7 +60,8 @@ problems.forEach(problem -> out.printf("  %s%n", problem));
                         status.tip().substring(0, 16),
                         status.peers(),
                         status.mempoolTransactions(),
-                        Objects.requireNonNullElse(status.role(), status.mining().running() ? "mines" : "does not mine"));
+                        Objects.requireNonNullElse(
+                                status.role(), status.mining().running() ? "mines" : "does not mine"));
     }
 
     /** What the answers say together; nodes on the way to the same tip differ for a moment, so this is no alarm. */

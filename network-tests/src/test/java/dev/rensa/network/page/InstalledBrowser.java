@@ -50,8 +50,19 @@ final class InstalledBrowser implements AutoCloseable {
         this.page = browser.newPage(
                 new Browser.NewPageOptions().setBaseURL(home.toString()).setLocale("en"));
         page.setDefaultTimeout(LONGEST_WAIT_MILLIS);
-        page.onPageError(error -> troubles.add("uncaught: " + error));
-        page.onConsoleMessage(message -> {
+        watch(page);
+    }
+
+    /** The page of another reader, with cookies and storage of its own. */
+    Page newPage(Browser.NewPageOptions options) {
+        Page other = page.context().browser().newPage(options);
+        watch(other);
+        return other;
+    }
+
+    private void watch(Page watched) {
+        watched.onPageError(error -> troubles.add("uncaught: " + error));
+        watched.onConsoleMessage(message -> {
             if (message.type().equals("error")) {
                 troubles.add(message.text());
             }
