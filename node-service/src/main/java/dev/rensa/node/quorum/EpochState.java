@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * What the header chain says about its validators, as of one block.
  *
  * @param tip the block
- * @param tipSlot slot in which the block was finalized
+ * @param tipSlot slot in which the block was finalized; for the last block of an epoch, in which it was made
  * @param epoch number of the present validators, from 0
  * @param validators who decide about the next block
  * @param ballots whom each validator wants to add or remove

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.StorageBatch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.nio.charset.StandardCharsets;
@@ -99,8 +100,10 @@ final class OwnVotes {
         storage.sync();
     }
 
-    /** Forgets votes of slots that are decided for good. The next write removes them from the disk. */
-    void forgetUpTo(long slot) {
-        votes.removeIf(vote -> vote.statement().slot() <= slot);
+    /** Forgets the votes of earlier slots and epochs. The next write removes them from the disk. */
+    void keepOnlyAfter(EpochState state) {
+        Hash epoch = state.epochId();
+        votes.removeIf(vote -> vote.statement().slot() <= state.tipSlot()
+                || !vote.statement().epoch().equals(epoch));
     }
 }

@@ -280,7 +280,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             case QuorumMessage.Position position -> {
                 validator.heard(link.key().key(), position);
                 if (!position.isAnswer()) {
-                    sendCertificateOfMissingBlock(link);
+                    sendNewestCertificate(link, position);
                     validator.answerTo(link.key().key(), position).forEach(answer -> send(link, answer));
                     sendPosition(link, true);
                 }
@@ -301,9 +301,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         }
     }
 
-    /** Another validator may have the body that is missing here, and not know that the block is final. */
-    private void sendCertificateOfMissingBlock(PeerLink link) {
-        if (!isCaughtUp()) {
+    /** The peer may wait in a slot that is forgotten here, or have a body that is missing here. */
+    private void sendNewestCertificate(PeerLink link, QuorumMessage.Position position) {
+        if (position.slot() <= consensus.state().tipSlot() || !isCaughtUp()) {
             consensus
                     .certificate(consensus.state().tip())
                     .ifPresent(certificate -> send(link, new QuorumMessage.Certificates(List.of(certificate))));
@@ -332,6 +332,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public long height() {
         return chain.head().height();
+    }
+
+    @Override
+    public boolean isNewValidator() {
+        return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), validator.self()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
@@ -56,16 +57,37 @@ final class Slots {
     /** Counts a valid vote of an open slot. */
     void add(Vote vote) {
         at(vote.statement().slot()).add(vote);
-        moveOn();
+        moveOn(vote.statement().slot());
     }
 
     /** Takes a valid certificate of an open slot. */
     void add(Certificate certificate) {
         at(certificate.statement().slot()).add(certificate);
-        moveOn();
+        moveOn(certificate.statement().slot());
     }
 
-    private void moveOn() {
+    /**
+     * Whether a certificate would add something. The head can become final in several slots. Validators that know only
+     * a later one have forgotten the slots before it, so its certificate counts however far ahead it is.
+     */
+    boolean lacks(Statement statement) {
+        return (finalizesHead(statement) && statement.slot() >= current)
+                || (isOpen(statement.slot())
+                        && at(statement.slot()).certificate(statement.kind()).isEmpty());
+    }
+
+    private boolean finalizesHead(Statement statement) {
+        return statement.kind() == VoteKind.FINALIZE && statement.block().equals(head);
+    }
+
+    private void moveOn(long changed) {
+        if (at(changed)
+                .certificate(VoteKind.FINALIZE)
+                .map(Certificate::statement)
+                .filter(this::finalizesHead)
+                .isPresent()) {
+            current = Math.max(current, changed + 1);
+        }
         while (slots.containsKey(current) && at(current).isDecided()) {
             current++;
         }

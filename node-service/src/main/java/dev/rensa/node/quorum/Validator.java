@@ -78,7 +78,7 @@ final class Validator {
         this.own = own;
         this.node = node;
         this.events = events;
-        this.permit = new VotingPermit(own, epoch.tip().equals(networkHash));
+        this.permit = new VotingPermit(own);
         this.epoch = epoch;
         this.epochId = epoch.epochId();
         this.slots = new Slots(epoch.validators(), epoch.tip(), epoch.tipSlot());
@@ -86,10 +86,8 @@ final class Validator {
 
     /** Restores the votes that this validator cast before its process ended. Call it once. */
     void start() {
-        own.forgetUpTo(epoch.tipSlot());
-        own.all().stream()
-                .filter(vote -> vote.statement().epoch().equals(epochId))
-                .forEach(this::count);
+        own.keepOnlyAfter(epoch);
+        own.all().forEach(this::count);
         own.block().ifPresent(this::proposed);
     }
 
@@ -143,7 +141,7 @@ final class Validator {
             before.certificatesFrom(reached.tipSlot() + 1).forEach(slots::add);
         }
         later.forEach(slots::add);
-        own.forgetUpTo(reached.tipSlot());
+        own.keepOnlyAfter(reached);
         recent.finalized(reached.tipSlot());
         if (isNewBlock) {
             Candidate candidate = candidates.get(reached.tip());
@@ -181,9 +179,7 @@ final class Validator {
     /** A certificate for a slot of the present epoch. */
     void received(Certificate certificate) {
         Statement statement = certificate.statement();
-        boolean isNew = slots.isOpen(statement.slot())
-                && statement.epoch().equals(epochId)
-                && slots.at(statement.slot()).certificate(statement.kind()).isEmpty();
+        boolean isNew = statement.epoch().equals(epochId) && slots.lacks(statement);
         if (isNew && certificate.isValid(validators(), networkHash)) {
             long before = slots.current();
             slots.add(certificate);
@@ -269,7 +265,7 @@ final class Validator {
     /** Does everything that is due. */
     void step() {
         if (!mayVote && isActive()) {
-            OptionalLong from = permit.fromSlot(validators(), node.height(), slots.current());
+            OptionalLong from = permit.fromSlot(validators(), node.height(), slots.current(), node.isNewValidator());
             from.ifPresent(this::permitFrom);
         }
         boolean again = true;

@@ -15,6 +15,9 @@ interface ValidatorHost {
     /** Height of the head. */
     long height();
 
+    /** Whether the head is the block that made this node a validator. */
+    boolean isNewValidator();
+
     /** Whether transactions wait for a block, or this node wants to change the validators. */
     boolean hasWork();
 

@@ -137,7 +137,10 @@ public final class VotingConsensus extends FinalHeaderRules {
                 if (wrong.isPresent()) {
                     return wrong;
                 }
-                after = after.finalizedIn(certificate.statement().slot());
+                // Nodes may hold certificates of different slots, but all must begin an epoch in the same one.
+                if (after.epoch() == reached.epoch()) {
+                    after = after.finalizedIn(certificate.statement().slot());
+                }
                 batch.put(Column.META, certificateKey(hash), certificate.toBytes());
             } else if (i == headers.size() - 1 || after.epoch() > reached.epoch()) {
                 return Optional.of(new Rejection(

@@ -14,7 +14,6 @@ import java.util.OptionalLong;
 final class VotingPermit {
     private final boolean hasHistory;
     private final long highestSlot;
-    private final boolean isNewNetwork;
 
     /** The newest answers. Each validator sends its certificates, and the newest vote of this validator, before its answer. */
     private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
@@ -22,15 +21,9 @@ final class VotingPermit {
     /** Highest slot of a vote that this validator has cast, as others have it. */
     private long heardSlot;
 
-    /**
-     * Begins to ask.
-     *
-     * @param isNewNetwork whether there is no block after block 0 here
-     */
-    VotingPermit(OwnVotes votes, boolean isNewNetwork) {
+    VotingPermit(OwnVotes votes) {
         this.hasHistory = votes.isKnown();
         this.highestSlot = votes.highestSlot();
-        this.isNewNetwork = isNewNetwork;
     }
 
     void answered(PublicKey validator, QuorumMessage.Position position) {
@@ -47,14 +40,19 @@ final class VotingPermit {
      *
      * @param height of the newest final block here
      * @param current the first slot that is not decided, as far as is known here
+     * @param isNew whether that block made this node a validator. The others may have no quorum without it, so it votes
+     *     at once if they have no later block and none of its votes
      */
-    OptionalLong fromSlot(Validators validators, long height, long current) {
+    OptionalLong fromSlot(Validators validators, long height, long current, boolean isNew) {
+        if (isNew) {
+            answers.values().removeIf(answer -> answer.height() < height);
+        }
         if (answers.size() < validators.quorum() - 1) {
             return OptionalLong.empty();
         }
         boolean isComplete = hasHistory
                 ? highestSlot >= heardSlot
-                : isNewNetwork && heardSlot == 0 && answers.values().stream().allMatch(answer -> answer.height() == 0);
+                : isNew && heardSlot == 0 && answers.values().stream().allMatch(answer -> answer.height() == height);
         if (isComplete) {
             return OptionalLong.of(0);
         }

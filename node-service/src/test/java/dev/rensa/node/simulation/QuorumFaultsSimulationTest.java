@@ -33,6 +33,10 @@ class QuorumFaultsSimulationTest {
                     Set<PublicKey> malicious = addValidators(world, random);
                     // A validator that misses the first block waits like one with a lost volume: one fault too many.
                     world.runFor(3_000);
+                    // Four validators tolerate as much as five, so one can leave during the faults.
+                    if (world.validators().size() == 5) {
+                        world.vote(SimulatedNode.keyOf(4).publicKey(), false);
+                    }
 
                     world.transferEvery(500)
                             .crashEvery(6_000)
@@ -67,6 +71,21 @@ class QuorumFaultsSimulationTest {
                 world.checkEverything();
             });
         }
+    }
+
+    @Test
+    void shouldGrowFromOneValidatorToTwo() {
+        Seeds.playValidators(1, (world, random) -> {
+            world.network().mesh().start();
+            world.addNodes(2).transferEvery(500).runFor(5_000);
+
+            world.vote(SimulatedNode.keyOf(1).publicKey(), true).runFor(10_000);
+
+            assertThat(world.validators()).hasSize(2);
+            assertThat(world.nextFinalMillis()).isLessThan(10_000);
+            world.settle();
+            world.checkEverything();
+        });
     }
 
     @Test
