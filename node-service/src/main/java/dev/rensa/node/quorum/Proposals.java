@@ -12,15 +12,14 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
  * Sends proposed blocks as short ids of their transactions, and puts received ones together from the mempool. Missing
- * transactions are asked for once, of the sender. Writer thread only.
+ * transactions are requested from the sender. Writer thread only.
  */
 final class Proposals {
 
@@ -29,9 +28,11 @@ final class Proposals {
 
     private final Mempool mempool;
     private final RandomGenerator random;
-    private final Map<Source, Rebuild> open = new LinkedHashMap<>();
 
-    private record Source(NodeKey peer, BlockHash block) {}
+    /** Oldest first. A peer that repeats a proposal is asked again, and owes one response for each request. */
+    private final List<Request> open = new ArrayList<>();
+
+    private record Request(NodeKey peer, Rebuild rebuild) {}
 
     Proposals(Mempool mempool, RandomGenerator random) {
         this.mempool = mempool;
@@ -59,24 +60,33 @@ final class Proposals {
             return Optional.of(rebuild.block()).filter(Proposals::isWhole);
         }
         if (link.send(new Message.GetBlockTransactions(rebuild.hash(), rebuild.missingPlaces()))) {
-            open.put(new Source(link.key(), rebuild.hash()), rebuild);
+            open.add(new Request(link.key(), rebuild));
             if (open.size() > MAX_OPEN) {
-                open.remove(open.keySet().iterator().next());
+                open.removeFirst();
             }
         }
         return Optional.empty();
     }
 
     boolean isExpected(PeerLink link, BlockHash block) {
-        return open.containsKey(new Source(link.key(), block));
+        return oldest(link, block).isPresent();
+    }
+
+    private Optional<Request> oldest(PeerLink link, BlockHash block) {
+        return open.stream()
+                .filter(request -> request.peer().equals(link.key())
+                        && request.rebuild().hash().equals(block))
+                .findFirst();
     }
 
     /** Completes a block; empty if these are not its transactions. */
     Optional<Block> received(PeerLink link, Message.BlockTransactions answer) {
-        Rebuild rebuild = open.remove(new Source(link.key(), answer.block()));
-        return rebuild != null && rebuild.complete(answer.transactions())
-                ? Optional.of(rebuild.block()).filter(Proposals::isWhole)
-                : Optional.empty();
+        Optional<Request> request = oldest(link, answer.block());
+        request.ifPresent(open::remove);
+        return request.map(Request::rebuild)
+                .filter(rebuild -> rebuild.complete(answer.transactions()))
+                .map(Rebuild::block)
+                .filter(Proposals::isWhole);
     }
 
     /** Another transaction of ours can have had the same short id. */
@@ -85,15 +95,15 @@ final class Proposals {
     }
 
     void disconnected(NodeKey peer) {
-        open.keySet().removeIf(source -> source.peer().equals(peer));
+        open.removeIf(request -> request.peer().equals(peer));
     }
 
-    /** Answers a question for transactions of a proposed block. */
-    static Message.BlockTransactions answer(Message.GetBlockTransactions question, Block block) {
+    /** Answers a request for transactions of a proposed block. */
+    static Message.BlockTransactions answer(Message.GetBlockTransactions request, Block block) {
         List<Transaction> transactions = block.transactions();
         return new Message.BlockTransactions(
-                question.block(),
-                question.indexes().stream()
+                request.block(),
+                request.indexes().stream()
                         .filter(index -> index < transactions.size())
                         .map(transactions::get)
                         .toList());

@@ -244,10 +244,10 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             case Message.BlockTransactions answer
             when proposals.isExpected(link, answer.block()) ->
                 proposals.received(link, answer).ifPresent(validator::proposed);
-            case Message.GetBlockTransactions question
-            when validator.candidate(question.block()).isPresent() ->
+            case Message.GetBlockTransactions request
+            when validator.candidate(request.block()).isPresent() ->
                 link.send(Proposals.answer(
-                        question, validator.candidate(question.block()).get()));
+                        request, validator.candidate(request.block()).get()));
             default -> {
                 consensus.offer(offered.getOrDefault(link.key(), Map.of()).values());
                 node.received(certified, message);
