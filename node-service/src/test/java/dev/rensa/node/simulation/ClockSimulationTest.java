@@ -41,7 +41,7 @@ class ClockSimulationTest {
     /** Whatever the clocks show, the node whose clock is the middle one has no majority against it. */
     @Test
     void shouldNeverDoubtAllClocksOfANetwork() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.first();
         System.out.println("seed=" + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 20; round++) {

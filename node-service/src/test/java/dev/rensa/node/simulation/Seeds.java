@@ -23,9 +23,9 @@ final class Seeds {
 
     private Seeds() {}
 
-    /** The seed that was asked for, or a new one. */
+    /** The seed to replay, the first of a series to repeat, or a new one. */
     static long first() {
-        return Long.getLong("seed", System.nanoTime());
+        return Long.getLong("seed", Long.getLong("simulation.first", System.nanoTime()));
     }
 
     static void play(BiConsumer<World, Random> story) {
