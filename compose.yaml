@@ -5,8 +5,8 @@
 #   curl http://127.0.0.1:8081/status                   node-1; the others at 8082 and 8083
 #   http://127.0.0.1:8070                               the explorer's page
 #
-# There is no name that stands for all nodes here, so they find each other by knocking at addresses. The whole of 172.16.0.0/16 could
-# be knocked at as well; a round would take some four minutes instead of a second.
+# There is no name that stands for all nodes here, so they find each other by probing addresses. The whole of 172.16.0.0/16 could
+# be probed as well; a round would take some four minutes instead of a second.
 
 x-service: &service
   restart: unless-stopped
@@ -77,6 +77,7 @@ services:
       RENSA_WALLET_DATA_DIR: /var/lib/rensa/data
       # Calls come through the network's gateway, not from the container's own machine, so none is taken without a key.
       RENSA_WALLET_ACCESS_ADMIN_KEY: ${RENSA_WALLET_KEY:?set it to 32 characters or more, such as openssl rand -hex 32 gives}
+      RENSA_WALLET_EXPLORER_URL: http://127.0.0.1:8070
       RENSA_WALLET_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
       JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC
     ports: ["127.0.0.1:8090:8090"]
@@ -90,6 +91,7 @@ services:
       QUARKUS_HTTP_HOST: 0.0.0.0
       QUARKUS_MANAGEMENT_HOST: 0.0.0.0
       RENSA_EXPLORER_DATA_DIR: /var/lib/rensa/data
+      RENSA_EXPLORER_WALLET_URL: http://127.0.0.1:8090
       RENSA_EXPLORER_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
       JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC
     ports: ["127.0.0.1:8070:8070"]

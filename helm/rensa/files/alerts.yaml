@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.pod }} refused a branch with more work"
-          description: A branch with more work parts deeper than rensa.max-reorg-depth or below the node's snapshot. The network may have split permanently.
+          description: A branch with more work forks deeper than rensa.max-reorg-depth or below the node's snapshot. The network may have split permanently.
           runbook: docs/operations.md, RensaBranchRefused
       - alert: RensaChainStalled
         expr: max by (namespace, rensa) (rensa_chain_height) == max by (namespace, rensa) (rensa_chain_height offset 10m)

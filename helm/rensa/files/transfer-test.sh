@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Sends coins from a fresh account to another one and sees them mined on every node. Needs nothing but bash and sleep, so that
 # every image of ours can run it. WALLET and NODES are host:port; ADMIN_KEY, if it is set, lets nodes mine for the test where there
-# is no faucet; API_KEY is the wallet's.
+# is no faucet; API_KEY is the wallet's. A quorum network without a faucet has no coins for the test, which then waits for a new
+# final block on every node.
 set -eu
 
 LIMIT_SECONDS=${LIMIT_SECONDS:-180}
@@ -75,6 +76,9 @@ fund() {
     if [ "$status" = 202 ]; then
         say "The faucet pays A."
         mine '{"blocks":1}'
+    elif [ "$consensus" = quorum ]; then
+        check_finality
+        exit 0
     else
         [ -n "$admin" ] || fail "there is no faucet on this network, and without node.admin.existingSecret no node mines for the test"
         mine "{\"miner\":\"$a\",\"blocks\":1}"
@@ -86,7 +90,7 @@ fund() {
 
 # Mines where the test may: then it need not wait for a block, and works where blocks are made by hand.
 mine() {
-    [ -n "$admin" ] || return 0
+    [ -n "$admin" ] && [ "$consensus" != quorum ] || return 0
     request POST "${nodes[0]}" /mine "$admin" "$1"
     [ "$status" = 200 ] || fail "the node does not mine: $status $body"
 }
@@ -112,13 +116,41 @@ is_mined_by_node() {
     field state "$text" && [ "$value" = mined ] && field block "$text"
 }
 
+has_height() {
+    request GET "$1" /status '' ''
+    field height "$number" && [ "$value" -ge "$2" ]
+}
+
+has_block() {
+    request GET "$1" "/blocks/$2" '' ''
+    [ "$status" = 200 ]
+}
+
+# Validators make a block at least once per heartbeat.
+check_finality() {
+    local node tip
+    say "This quorum network has no faucet, so the test waits for a block instead of paying."
+    request GET "${nodes[0]}" /genesis '' ''
+    ! field heartbeatMillis "$number" || LIMIT_SECONDS=$((LIMIT_SECONDS + value / 1000))
+    until_true "${nodes[0]} did not answer" has_height "${nodes[0]}" 0
+    until_true "no block became final" has_height "${nodes[0]}" $((value + 1))
+    field tip "$text" && tip=$value
+    for node in "${nodes[@]}"; do
+        until_true "$node did not get block $tip" has_block "$node" "$tip"
+    done
+    say "Every node has the new final block."
+}
+
 read -r -a nodes <<<"$NODES"
 until_true "the wallet did not answer" wallet_answers
+until_true "${nodes[0]} did not answer" has_height "${nodes[0]}" 0
+consensus=work
+! field consensus "$text" || consensus=$value
 account && a=$address a_id=$id
-account && b=$address
 say "A $a"
-say "B $b"
 fund
+account && b=$address
+say "B $b"
 until_true "the wallet took no transfer" pay
 field id "$text" || fail "the wallet told no id of the transfer: $body"
 transfer=$value

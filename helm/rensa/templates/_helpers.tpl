@@ -143,16 +143,17 @@ startupProbe:
   httpGet:
     path: /q/health/started
     port: management
-  periodSeconds: 2
-  failureThreshold: {{ mul .minutes 30 }}
+  periodSeconds: 1
+  timeoutSeconds: 3
+  failureThreshold: {{ mul .minutes 60 }}
 # Decides about requests of clients, not of peers.
 readinessProbe:
   httpGet:
     path: /q/health/ready
     port: management
-  periodSeconds: 5
+  periodSeconds: 2
   timeoutSeconds: 3
-  failureThreshold: 3
+  failureThreshold: 7
 # Patient, and independent of other pods: a restart helps only a process that hangs.
 livenessProbe:
   httpGet:
@@ -215,6 +216,17 @@ topologySpreadConstraints:
 {{- $_ := set .set (printf "%s.enabled" $prefix) true }}
 {{- $_ := set .set (printf "%s.url" $prefix) .values.postgresql.url }}
 {{- $_ := set .set (printf "%s.username" $prefix) .values.postgresql.username }}
+{{- end }}
+{{- end }}
+
+{{/*
+The address of a service for browsers, if the Ingress has a host for it. An HTTPRoute does not show whether its gateway uses TLS.
+Takes (dict "root" $ "component" "wallet").
+*/}}
+{{- define "rensa.publicUrl" -}}
+{{- $ingress := .root.Values.ingress }}
+{{- if and $ingress.enabled (index $ingress.hosts .component) }}
+{{- printf "%s://%s" (empty $ingress.tlsSecret | ternary "http" "https") (index $ingress.hosts .component) }}
 {{- end }}
 {{- end }}
 

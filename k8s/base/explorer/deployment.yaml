@@ -70,16 +70,17 @@ spec:
             httpGet:
               path: /q/health/started
               port: management
-            periodSeconds: 2
-            failureThreshold: 1800
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 3600
           # Decides about requests of clients, not of peers.
           readinessProbe:
             httpGet:
               path: /q/health/ready
               port: management
-            periodSeconds: 5
+            periodSeconds: 2
             timeoutSeconds: 3
-            failureThreshold: 3
+            failureThreshold: 7
           # Patient, and independent of other pods: a restart helps only a process that hangs.
           livenessProbe:
             httpGet:

@@ -10,6 +10,7 @@
 {{- if .Values.wallet.masterSecret.existingSecret }}
 {{- $_ := set $set "rensa.wallet.master-secret-file" "/etc/rensa/secret/master-secret" }}
 {{- end }}
+{{- with include "rensa.publicUrl" (dict "root" . "component" "explorer") }}{{ $_ := set $set "rensa.wallet.explorer-url" . }}{{ end }}
 {{- include "rensa.postgresqlSettings" (dict "set" $set "component" "wallet" "values" .Values.wallet) }}
 {{- include "rensa.properties" (dict "set" $set "more" .Values.wallet.config "where" "wallet.config") }}
 {{- end }}

@@ -84,6 +84,19 @@ class ChartSettingsTest {
                 .containsEntry("rensa.wallet.nodes", "http://elsewhere:8080");
     }
 
+    @Test
+    void shouldLinkWalletAndExplorerByTheirIngressHosts() {
+        var objects = Scenario.DEFAULT.render(
+                "--set", "ingress.enabled=true,ingress.tlsSecret=tls,networkPolicy.enabled=false",
+                "--set", "wallet.admin.existingSecret=admin",
+                "--set", "ingress.hosts.wallet=pay.example.com,ingress.hosts.explorer=chain.example.com");
+
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-wallet").settings())
+                .containsEntry("rensa.wallet.explorer-url", "https://chain.example.com");
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-explorer").settings())
+                .containsEntry("rensa.explorer.wallet-url", "https://pay.example.com");
+    }
+
     /** Helm's own functions take each of these for a value that is missing. */
     @Test
     void shouldLetFalseZeroAndEmptyTextHold() {

@@ -63,7 +63,7 @@ class StopIT {
             assertThat(status).isEqualTo(TERMINATED);
             assertThat(took).isLessThan(STOP_BOUND);
             // Clients that go on calling make the HTTP server complain; what the node itself must not say is this.
-            assertThat(Files.readString(node.log())).doesNotContain("is not saved", "was not closed", "FATAL");
+            assertThat(Files.readString(node.log())).doesNotContain("cannot be saved", "was not closed", "FATAL");
             Await.until(
                     "the peer was told why",
                     BOUND,
