@@ -18,6 +18,7 @@ build_is_stale() {
         [ -e "$artifact" ] || return 0
         [ -e "$stamp" ] || stamp=$artifact
         [ -z "$(find "$root/pom.xml" "$root/protocol/pom.xml" "$root/protocol/src/main" \
+            "$root/service-base/pom.xml" "$root/service-base/src/main" \
             "$root/$module/pom.xml" "$root/$module/src/main" -newer "$artifact" -newer "$stamp" -print | head -n 1)" ] || return 0
     done
     return 1
@@ -60,7 +61,7 @@ build_check_nothing_runs() {
 # Maven copies resources and takes none away: a template or a migration that was deleted since the last build would be built in again.
 build_forget_deleted() {
     local module part left
-    for module in protocol node-service wallet-service explorer-service; do
+    for module in protocol service-base node-service wallet-service explorer-service; do
         for part in main:classes test:test-classes; do
             left=$(build_left_over "$root/$module/src/${part%:*}/resources" "$root/$module/target/${part#*:}")
             if [ -n "$left" ]; then
@@ -85,6 +86,11 @@ build_left_over() {
 build_test() {
     if [ "${1:-}" = tools ]; then
         clienttools_find && say "$clienttools"
+        return
+    fi
+    if [ "${1:-}" = cluster ]; then
+        shift
+        cluster_test "$@"
         return
     fi
     jdk_use

@@ -1,0 +1,220 @@
+package dev.rensa.network.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** One installation on a real cluster under the faults that only a cluster shows. Every payment must arrive once. */
+class ClusterIT {
+
+    static final String VALUES =
+            "--set=wallet.admin.existingSecret=wallet-admin,networkPolicy.walletClients[0].podSelector.matchLabels.role=shop";
+
+    /** Called with {@code off} or {@code on} and a machine's name. Setting it declares the cluster disposable. */
+    private static final String POWER = System.getenv().getOrDefault("RENSA_CLUSTER_POWER", "");
+
+    private static Namespace namespace;
+    private static Installation network;
+    private static Shop shop;
+
+    @BeforeAll
+    static void install() {
+        namespace = Namespace.create();
+        network = new Installation(namespace);
+        namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
+        timed("helm install until all pods are ready", () -> network.install(VALUES));
+        network.awaitAgreement(3);
+        shop = new Shop(namespace, network);
+        shop.assertEachPaidOnce(3);
+    }
+
+    @AfterEach
+    void checkTheLedger() {
+        network.awaitReadyPods(5);
+        network.awaitAgreement(3);
+        shop.assertEachPaidOnce(3);
+        network.awaitIndex();
+    }
+
+    @AfterAll
+    static void uninstall() {
+        if (namespace != null) {
+            namespace.close();
+        }
+    }
+
+    @Test
+    void shouldPassHelmTestAndAdmitOnlyNamedClients() {
+        assertThat(network.helmTest()).contains("Every node agrees that B was paid.");
+
+        namespace.startPod("stranger", "rensa/wallet", "sleep infinity");
+        PodHttp stranger = new PodHttp(namespace, "stranger");
+        assertThat(new PodHttp(namespace, "deployment/rensa-wallet")
+                        .get("rensa-node:8080", "/status")
+                        .status())
+                .isEqualTo(200);
+        assertThat(List.of("rensa-node:8080", "rensa-wallet:8090", "rensa-explorer:8070"))
+                .allSatisfy(service ->
+                        assertThat(stranger.get(service, "/").status()).isZero());
+    }
+
+    @Test
+    void shouldKeepItsIdentityWhenAllPodsAreDeleted() {
+        JsonNode key = network.askNode(0, "/status").required("nodeKey");
+        shop.pay();
+
+        timed("all pods deleted until ready and agreeing", () -> {
+            namespace.kubectl("delete", "pods", "--selector=" + Installation.PODS);
+            network.awaitReadyPods(5);
+            network.awaitAgreement(3);
+        });
+
+        assertThat(network.askNode(0, "/status").required("nodeKey")).isEqualTo(key);
+    }
+
+    @Test
+    void shouldDownloadTheChainAfterAVolumeIsLost() {
+        JsonNode key = network.askNode(1, "/status").required("nodeKey");
+
+        namespace.kubectl("delete", "pvc", "data-rensa-node-1", "--wait=false");
+        namespace.kubectl("delete", "pod", "rensa-node-1");
+        network.awaitAgreement(3);
+
+        assertThat(network.askNode(1, "/status").required("nodeKey")).isNotEqualTo(key);
+    }
+
+    @Test
+    void shouldScaleWithoutRestartingAPod() {
+        List<String> before = namespace.ofPods(Installation.PODS, ".metadata.uid");
+
+        network.install(VALUES, "--set=node.replicas=5");
+        shop.assertEachPaidOnce(5);
+        network.install(VALUES);
+        network.awaitReadyPods(5);
+
+        assertThat(namespace.ofPods(Installation.PODS, ".metadata.uid")).isEqualTo(before);
+    }
+
+    @Test
+    void shouldStayReadyAndPayWhileDnsIsSilent() {
+        // Only the first egress rule stays, which leads to the nodes. The cluster then drops all DNS queries.
+        for (String policy : List.of("rensa-node", "rensa-wallet", "rensa-explorer")) {
+            String first = namespace.kubectl("get", "networkpolicy", policy, "--output=jsonpath={.spec.egress[0]}");
+            namespace.kubectl(
+                    "patch",
+                    "networkpolicy",
+                    policy,
+                    "--type=merge",
+                    "--patch={\"spec\":{\"egress\":[" + first + "]}}");
+        }
+        try {
+            PodHttp wallet = new PodHttp(namespace, "deployment/rensa-wallet");
+            network.await(
+                    "names do not resolve",
+                    () -> wallet.get("rensa-node:8080", "/status").status() == 0);
+
+            // Twice as long as a failing readiness probe needs to take effect.
+            Instant end = Instant.now().plusSeconds(30);
+            while (Instant.now().isBefore(end)) {
+                shop.assertEachPaidOnce(3);
+                assertThat(network.readiness()).hasSize(5).containsOnly("True");
+            }
+        } finally {
+            namespace.kubectl("delete", "networkpolicy", "--all");
+            network.install(VALUES);
+        }
+    }
+
+    @Test
+    void shouldKeepLedgerAndWalletsOverAReinstallation() {
+        namespace.helm("uninstall", "rensa", "--wait");
+        network.awaitReadyPods(0);
+        assertThat(namespace.kubectl("get", "pvc", "--output=name"))
+                .contains("data-rensa-node-0", "rensa-wallet")
+                .doesNotContain("rensa-explorer");
+
+        network.install(VALUES);
+    }
+
+    @Test
+    void shouldPayOnceThroughADrain() {
+        assumeTrue(!POWER.isEmpty(), "Draining a machine needs a disposable cluster: set RENSA_CLUSTER_POWER.");
+        // Volumes may be bound to their machine, so the disruption budget permits only a machine with one node.
+        List<String> machines = namespace.ofPods(Installation.NODES, ".spec.nodeName");
+        Optional<String> machine = machines.stream()
+                .filter(it -> Collections.frequency(machines, it) == 1)
+                .findFirst();
+        assumeTrue(machine.isPresent(), "Draining needs a second machine.");
+        List<String> before = namespace.ofPods(Installation.NODES, ".metadata.uid");
+
+        shop.payDuring(() -> {
+            try {
+                namespace.kubectl(
+                        "drain",
+                        machine.get(),
+                        "--pod-selector=" + Installation.PODS,
+                        "--delete-emptydir-data",
+                        "--timeout=3m");
+            } finally {
+                namespace.kubectl("uncordon", machine.get());
+            }
+            network.awaitReadyPods(5);
+        });
+
+        assertThat(namespace.ofPods(Installation.NODES, ".metadata.uid"))
+                .filteredOn(before::contains)
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldGoOnWhenTheMachineWithTheClusterDnsLosesPower() {
+        assumeTrue(!POWER.isEmpty(), "Cutting the power of a machine needs RENSA_CLUSTER_POWER.");
+        String machine = namespace.kubectl(
+                "get",
+                "pods",
+                "--namespace=kube-system",
+                "--selector=k8s-app=kube-dns",
+                "--output=jsonpath={.items[0].spec.nodeName}");
+        List<String> machines = namespace.ofPods(Installation.NODES, ".spec.nodeName");
+        OptionalInt survivor = IntStream.range(0, 3)
+                .filter(node -> !machines.get(node).equals(machine))
+                .findFirst();
+        assumeTrue(survivor.isPresent(), "Cutting the power needs a second machine.");
+        shop.pay();
+
+        Namespace.run(POWER, "off", machine);
+        try {
+            PodHttp node = new PodHttp(namespace, "rensa-node-" + survivor.getAsInt());
+            long height = network.askNode(survivor.getAsInt(), "/status")
+                    .required("height")
+                    .asLong();
+            network.await("the surviving node has noticed the loss and has a new block", () -> {
+                assertThat(node.get("127.0.0.1:9000", "/q/health/ready").status())
+                        .isEqualTo(200);
+                JsonNode status = network.askNode(survivor.getAsInt(), "/status");
+                return status.required("peers").asInt() < 2
+                        && status.required("height").asLong() > height;
+            });
+        } finally {
+            Namespace.run(POWER, "on", machine);
+        }
+    }
+
+    /** Prints a duration for docs/benchmarks.md. No test depends on it. */
+    private static void timed(String what, Runnable step) {
+        long begin = System.nanoTime();
+        step.run();
+        System.out.printf("%s: %.1f s%n", what, (System.nanoTime() - begin) / 1e9);
+    }
+}

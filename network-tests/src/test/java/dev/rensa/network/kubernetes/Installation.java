@@ -1,0 +1,96 @@
+package dev.rensa.network.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.network.cluster.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The release {@code rensa} in a namespace. */
+final class Installation {
+
+    static final Path CHART = Namespace.ROOT.resolve("helm/rensa");
+    static final String PODS = "app.kubernetes.io/component in (node,wallet,explorer)";
+    static final String NODES = "app.kubernetes.io/component=node";
+    static final String KEY = UUID.randomUUID().toString();
+
+    /** Longer than Kubernetes needs to replace the DNS pod of a lost machine. */
+    private static final Duration BOUND = Duration.ofMinutes(4);
+
+    private final Namespace namespace;
+
+    Installation(Namespace namespace) {
+        this.namespace = namespace;
+    }
+
+    /** Installs or upgrades to this checkout's chart and images, and waits until all pods are ready. */
+    void install(String... arguments) {
+        install(CHART, Namespace.TAG, arguments);
+    }
+
+    void install(Path chart, String tag, String... arguments) {
+        namespace.helm(Stream.concat(
+                        Stream.of(
+                                "upgrade",
+                                "--install",
+                                "rensa",
+                                chart.toString(),
+                                "--wait",
+                                "--timeout=6m",
+                                "--set=image.registry=,image.tag=" + tag),
+                        Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    String helmTest() {
+        return namespace.helm("test", "rensa", "--logs");
+    }
+
+    JsonNode askNode(int ordinal, String path) {
+        return new PodHttp(namespace, "rensa-node-" + ordinal)
+                .get("127.0.0.1:8080", path)
+                .body();
+    }
+
+    /** Waits until the nodes are ready and connected, and have one tip. */
+    void awaitAgreement(int nodes) {
+        await(nodes + " nodes agree", () -> {
+            List<JsonNode> all = IntStream.range(0, nodes)
+                    .mapToObj(ordinal -> askNode(ordinal, "/status"))
+                    .toList();
+            return all.stream()
+                    .allMatch(status -> status.path("ready").asBoolean()
+                            && status.path("peers").asInt() == nodes - 1
+                            && status.path("tip").equals(all.getFirst().path("tip")));
+        });
+    }
+
+    void awaitReadyPods(int count) {
+        await(count + " pods are ready", () -> readiness().equals(Collections.nCopies(count, "True")));
+    }
+
+    List<String> readiness() {
+        return namespace.ofPods(PODS, ".status.conditions[?(@.type==\"Ready\")].status");
+    }
+
+    /** Waits until the explorer has indexed the present tip of the first node. */
+    void awaitIndex() {
+        long height = askNode(0, "/status").required("height").asLong();
+        PodHttp explorer = new PodHttp(namespace, "deployment/rensa-explorer");
+        await(
+                "the explorer has block " + height,
+                () -> explorer.get("127.0.0.1:8070", "/api/blocks/tip/height")
+                                .body()
+                                .asLong(-1)
+                        >= height);
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        Await.until(what, BOUND, Duration.ofSeconds(1), namespace::describe, condition);
+    }
+}
