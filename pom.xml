@@ -57,6 +57,7 @@
         <picocss.version>2.1.1</picocss.version>
         <playwright.version>1.62.0</playwright.version>
         <rocksdb.version>11.8.1</rocksdb.version>
+        <jdbi.version>3.55.0</jdbi.version>
         <secp256k1.version>0.23.0</secp256k1.version>
         <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
         <zxing.version>3.5.4</zxing.version>
@@ -168,6 +169,11 @@
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-csv</artifactId>
                 <version>${commons-csv.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jdbi</groupId>
+                <artifactId>jdbi3-core</artifactId>
+                <version>${jdbi.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.zxing</groupId>

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** The few JDBC forms that the stores use. Safe for use by several threads. */
@@ -23,6 +25,7 @@ public final class Database {
     private final DataSource source;
 
     private final Dialect dialect;
+    private final NamedSql named = new NamedSql();
 
     /** The connection of the writes that are made together on this thread. */
     private final ScopedValue<Connection> present = ScopedValue.newInstance();
@@ -98,6 +101,11 @@ public final class Database {
                 writing.unlock();
             }
         }
+    }
+
+    /** Like {@link #write}, with named parameters. */
+    <T> T change(String what, Function<Handle, T> work) {
+        return write(what, connection -> named.run(connection, work));
     }
 
     /** What to throw when a write failed so. */
@@ -193,13 +201,22 @@ public final class Database {
         }
     }
 
+    /** Reads with named parameters. */
+    <T> T read(Function<Handle, T> work) {
+        return withConnection(connection -> named.run(connection, work));
+    }
+
     <T> List<T> query(String sql, Query.Parameters parameters, Query.Row<T> row) {
+        return withConnection(connection -> Query.run(connection, sql, parameters, row));
+    }
+
+    private <T> T withConnection(DatabaseTransaction.Work<T> work) {
         try {
             if (present.isBound()) {
-                return Query.run(present.get(), sql, parameters, row);
+                return work.with(present.get());
             }
             try (Connection connection = source.getConnection()) {
-                return Query.run(connection, sql, parameters, row);
+                return work.with(connection);
             }
         } catch (SQLException e) {
             throw new StoreException("the database could not be read", e);

@@ -5,7 +5,6 @@ import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditStore;
 import dev.rensa.wallet.access.Role;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -35,64 +34,61 @@ public final class JdbcAccessStore {
 
         @Override
         public void add(ApiKey key) {
-            database.write("an API key", connection -> {
-                try (PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO api_key (id, name, role, hash, created_at, created_by) VALUES (?, ?, ?, ?, ?, ?)")) {
-                    insert.setString(1, key.id());
-                    insert.setString(2, key.name());
-                    insert.setString(3, key.role().code());
-                    insert.setString(4, key.hash());
-                    insert.setLong(5, key.createdAtMillis());
-                    insert.setString(6, key.createdBy());
-                    return insert.executeUpdate();
-                }
-            });
+            database.change(
+                    "an API key",
+                    sql -> sql.createUpdate(
+                                    "INSERT INTO api_key (id, name, role, hash, created_at, created_by) VALUES (:id,"
+                                            + " :name, :role, :hash, :createdAtMillis, :createdBy)")
+                            .bind("id", key.id())
+                            .bind("name", key.name())
+                            .bind("role", key.role().code())
+                            .bind("hash", key.hash())
+                            .bind("createdAtMillis", key.createdAtMillis())
+                            .bind("createdBy", key.createdBy())
+                            .execute());
         }
 
         @Override
         public boolean revoke(String id, long atMillis, String by) {
-            return database.write("an API key", connection -> {
-                try (PreparedStatement update = connection.prepareStatement(
-                        "UPDATE api_key SET revoked_at = ?, revoked_by = ? WHERE id = ? AND revoked_at IS NULL")) {
-                    update.setLong(1, atMillis);
-                    update.setString(2, by);
-                    update.setString(3, id);
-                    return update.executeUpdate() == 1;
-                }
-            });
+            return database.change(
+                    "an API key",
+                    sql -> sql.createUpdate(
+                                            "UPDATE api_key SET revoked_at = :atMillis, revoked_by = :by WHERE id = :id AND"
+                                                    + " revoked_at IS NULL")
+                                    .bind("atMillis", atMillis)
+                                    .bind("by", by)
+                                    .bind("id", id)
+                                    .execute()
+                            == 1);
         }
 
         @Override
         public void forget(String id) {
-            database.write("an API key", connection -> {
-                try (PreparedStatement delete =
-                        connection.prepareStatement("DELETE FROM api_key WHERE id = ? AND revoked_at IS NOT NULL")) {
-                    delete.setString(1, id);
-                    return delete.executeUpdate();
-                }
-            });
+            database.change(
+                    "an API key",
+                    sql -> sql.execute("DELETE FROM api_key WHERE id = ? AND revoked_at IS NOT NULL", id));
         }
 
         @Override
         public List<ApiKey> list() {
-            return database.query(
-                    "SELECT id, name, role, hash, created_at, created_by, revoked_at, revoked_by FROM api_key"
-                            + " ORDER BY created_at, id",
-                    statement -> {},
-                    Keys::read);
+            return database.read(sql -> sql.createQuery(
+                            "SELECT id, name, role, hash, created_at, created_by, revoked_at, revoked_by FROM"
+                                    + " api_key ORDER BY created_at, id")
+                    .map((row, _) -> read(row))
+                    .list());
         }
 
         private static ApiKey read(ResultSet row) throws SQLException {
-            String role = row.getString(3);
+            String role = row.getString("role");
             return new ApiKey(
-                    row.getString(1),
-                    row.getString(2),
+                    row.getString("id"),
+                    row.getString("name"),
                     Role.ofCode(role).orElseThrow(() -> new SQLException("an API key has the unknown role " + role)),
-                    row.getString(4),
-                    row.getLong(5),
-                    row.getString(6),
-                    NullableLong.get(row, 7),
-                    row.getString(8));
+                    row.getString("hash"),
+                    row.getLong("created_at"),
+                    row.getString("created_by"),
+                    NullableLong.get(row, "revoked_at"),
+                    row.getString("revoked_by"));
         }
     }
 
@@ -103,17 +99,17 @@ public final class JdbcAccessStore {
 
         @Override
         public void add(AuditEntry entry) {
-            database.write("a line of the audit log", connection -> {
-                try (PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO audit_entry (id, at, actor, action, detail) VALUES (?, ?, ?, ?, ?)")) {
-                    insert.setString(1, entry.id());
-                    insert.setLong(2, entry.atMillis());
-                    insert.setString(3, entry.actor());
-                    insert.setString(4, entry.action());
-                    insert.setString(5, entry.detail());
-                    return insert.executeUpdate();
-                }
-            });
+            database.change(
+                    "a line of the audit log",
+                    sql -> sql.createUpdate(
+                                    "INSERT INTO audit_entry (id, at, actor, action, detail) VALUES (:id, :atMillis,"
+                                            + " :actor, :action, :detail)")
+                            .bind("id", entry.id())
+                            .bind("atMillis", entry.atMillis())
+                            .bind("actor", entry.actor())
+                            .bind("action", entry.action())
+                            .bind("detail", entry.detail())
+                            .execute());
         }
 
         @Override
@@ -123,14 +119,18 @@ public final class JdbcAccessStore {
 
         @Override
         public List<AuditEntry> list(@Nullable String before, int limit) {
-            return database.query(
-                    "SELECT id, at, actor, action, detail FROM audit_entry WHERE id < ? ORDER BY id DESC LIMIT ?",
-                    statement -> {
-                        statement.setString(1, before == null ? NEWEST : before);
-                        statement.setInt(2, limit);
-                    },
-                    row -> new AuditEntry(
-                            row.getString(1), row.getLong(2), row.getString(3), row.getString(4), row.getString(5)));
+            return database.read(sql -> sql.createQuery(
+                            "SELECT id, at, actor, action, detail FROM audit_entry WHERE id < :before ORDER BY id"
+                                    + " DESC LIMIT :limit")
+                    .bind("before", before == null ? NEWEST : before)
+                    .bind("limit", limit)
+                    .map((row, _) -> new AuditEntry(
+                            row.getString("id"),
+                            row.getLong("at"),
+                            row.getString("actor"),
+                            row.getString("action"),
+                            row.getString("detail")))
+                    .list());
         }
     }
 }

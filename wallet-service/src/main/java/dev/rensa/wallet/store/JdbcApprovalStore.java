@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Approvals in a table. */
@@ -28,45 +29,48 @@ public final class JdbcApprovalStore implements ApprovalStore {
 
     @Override
     public boolean add(Approval approval, long sinceMillis) {
-        return database.write("an approval", connection -> {
-            lockPolicy(connection, approval.wallet());
-            if (waiting(connection, approval.wallet(), sinceMillis) >= Approval.MAX_WAITING) {
+        return database.change("an approval", sql -> {
+            // The lock makes concurrent requests count one after the other.
+            JdbcPolicyStore.lock(sql, approval.wallet());
+            if (waiting(sql, approval.wallet(), sinceMillis) >= Approval.MAX_WAITING) {
                 return false;
             }
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "INSERT INTO approval (id, network, wallet_id, request, idempotency_key, request_hash, state,"
-                            + " requested_by, created_at, restored) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")) {
-                insert.setString(1, approval.id());
-                insert.setString(2, approval.network());
-                insert.setString(3, approval.wallet());
-                insert.setString(4, approval.request());
-                insert.setString(5, approval.idempotencyKey());
-                insert.setString(6, approval.requestHash());
-                insert.setString(7, approval.state());
-                insert.setString(8, approval.requestedBy());
-                insert.setLong(9, approval.createdAtMillis());
-                insert.setInt(10, approval.restored() ? 1 : 0);
-                return insert.executeUpdate() == 1;
-            }
+            int added = sql.createUpdate("INSERT INTO approval (id, network, wallet_id, request, idempotency_key,"
+                            + " request_hash, state, requested_by, created_at, restored) VALUES (:id, :network,"
+                            + " :wallet, :request, :idempotencyKey, :requestHash, :state, :requestedBy,"
+                            + " :createdAtMillis, :restored) ON CONFLICT DO NOTHING")
+                    .bind("id", approval.id())
+                    .bind("network", approval.network())
+                    .bind("wallet", approval.wallet())
+                    .bind("request", approval.request())
+                    .bind("idempotencyKey", approval.idempotencyKey())
+                    .bind("requestHash", approval.requestHash())
+                    .bind("state", approval.state())
+                    .bind("requestedBy", approval.requestedBy())
+                    .bind("createdAtMillis", approval.createdAtMillis())
+                    .bind("restored", approval.restored() ? 1 : 0)
+                    .execute();
+            return added == 1;
         });
     }
 
     @Override
     public Optional<Approval> find(String id) {
-        return database.queryOne(
-                SELECT + " WHERE id = ?", statement -> statement.setString(1, id), JdbcApprovalStore::read);
+        return database.read(sql -> sql.createQuery(SELECT + " WHERE id = :id")
+                .bind("id", id)
+                .map((row, _) -> read(row))
+                .findOne());
     }
 
     @Override
     public Optional<Approval> findByIdempotencyKey(String network, String wallet, String key) {
-        return database.queryOne(
-                SELECT + " WHERE network = ? AND wallet_id = ? AND idempotency_key = ?",
-                statement -> {
-                    statement.setString(1, network);
-                    statement.setString(2, wallet);
-                    statement.setString(3, key);
-                },
-                JdbcApprovalStore::read);
+        return database.read(sql -> sql.createQuery(
+                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND idempotency_key = :key")
+                .bind("network", network)
+                .bind("wallet", wallet)
+                .bind("key", key)
+                .map((row, _) -> read(row))
+                .findFirst());
     }
 
     @Override
@@ -95,14 +99,13 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     static boolean isApproved(Database database, String id) {
-        return database.queryOne(
-                        "SELECT 1 FROM approval WHERE id = ? AND state = ? AND transfer_id IS NULL",
-                        statement -> {
-                            statement.setString(1, id);
-                            statement.setString(2, Approval.APPROVED);
-                        },
-                        row -> true)
-                .isPresent();
+        return database.read(sql -> sql.createQuery(
+                        "SELECT 1 FROM approval WHERE id = :id AND state = :state AND transfer_id IS NULL")
+                .bind("id", id)
+                .bind("state", Approval.APPROVED)
+                .mapTo(int.class)
+                .findOne()
+                .isPresent());
     }
 
     @Override
@@ -112,80 +115,65 @@ public final class JdbcApprovalStore implements ApprovalStore {
 
     @Override
     public List<Approval> listOpen(long sinceMillis, @Nullable String before, int limit) {
-        return page("(" + OPEN + ") AND created_at > ?", sinceMillis, before, limit);
+        return page("(" + OPEN + ") AND created_at > :value", sinceMillis, before, limit);
     }
 
     @Override
     public List<Approval> list(String state, @Nullable String before, int limit) {
-        return page("state = ?", state, before, limit);
+        return page("state = :value", state, before, limit);
     }
 
     private List<Approval> page(String which, Object parameter, @Nullable String before, int limit) {
-        String older =
-                before == null ? "" : " AND (created_at, id) < (SELECT created_at, id FROM approval WHERE id = ?)";
-        return database.query(
-                SELECT + " WHERE " + which + older + " ORDER BY created_at DESC, id DESC LIMIT ?",
-                statement -> {
-                    int index = 1;
-                    statement.setObject(index++, parameter);
-                    if (before != null) {
-                        statement.setString(index++, before);
-                    }
-                    statement.setInt(index, limit);
-                },
-                JdbcApprovalStore::read);
+        String older = before == null
+                ? ""
+                : " AND (created_at, id) < (SELECT created_at, id FROM approval WHERE id = :before)";
+        return database.read(sql -> sql.createQuery(
+                        SELECT + " WHERE " + which + older + " ORDER BY created_at DESC, id DESC LIMIT :limit")
+                .bind("limit", limit)
+                .bind("value", parameter)
+                .bind("before", before)
+                .map((row, _) -> read(row))
+                .list());
     }
 
     private boolean decide(String state, String id, String by, long atMillis, String condition) {
-        return database.write("an approval", connection -> {
-            try (PreparedStatement update = connection.prepareStatement(
-                    "UPDATE approval SET state = ?, decided_by = ?, decided_at = ? WHERE id = ? AND (" + condition
-                            + ")")) {
-                update.setString(1, state);
-                update.setString(2, by);
-                update.setLong(3, atMillis);
-                update.setString(4, id);
-                return update.executeUpdate() == 1;
-            }
-        });
+        return database.change(
+                "an approval",
+                sql -> sql.createUpdate(
+                                        "UPDATE approval SET state = :state, decided_by = :by, decided_at = :atMillis WHERE"
+                                                + " id = :id AND (" + condition + ")")
+                                .bind("state", state)
+                                .bind("by", by)
+                                .bind("atMillis", atMillis)
+                                .bind("id", id)
+                                .execute()
+                        == 1);
     }
 
-    /** Two that are added at once are counted one after the other: what waits for approval has a policy. */
-    private static void lockPolicy(Connection connection, String wallet) throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement("UPDATE policy SET changes = changes + 1 WHERE wallet_id = ?")) {
-            update.setString(1, wallet);
-            update.executeUpdate();
-        }
-    }
-
-    private static int waiting(Connection connection, String wallet, long sinceMillis) throws SQLException {
-        try (PreparedStatement count = connection.prepareStatement(
-                "SELECT COUNT(*) FROM approval WHERE wallet_id = ? AND state = ? AND created_at > ?")) {
-            count.setString(1, wallet);
-            count.setString(2, Approval.WAITING);
-            count.setLong(3, sinceMillis);
-            try (ResultSet row = count.executeQuery()) {
-                row.next();
-                return row.getInt(1);
-            }
-        }
+    private static int waiting(Handle sql, String wallet, long sinceMillis) {
+        return sql.createQuery("SELECT COUNT(*) FROM approval WHERE wallet_id = :wallet AND state = :state AND"
+                        + " created_at > :sinceMillis")
+                .bind("wallet", wallet)
+                .bind("state", Approval.WAITING)
+                .bind("sinceMillis", sinceMillis)
+                .mapTo(int.class)
+                .one();
     }
 
     private static Approval read(ResultSet row) throws SQLException {
         return new Approval(
-                row.getString(1),
-                row.getString(2),
-                row.getString(3),
-                row.getString(4),
-                row.getString(5),
-                row.getString(6),
-                row.getString(7),
-                row.getString(8),
-                row.getLong(9),
-                row.getString(10),
-                NullableLong.get(row, 11),
-                row.getString(12),
-                row.getInt(13) != 0);
+                row.getString("id"),
+                row.getString("network"),
+                row.getString("wallet_id"),
+                row.getString("request"),
+                row.getString("idempotency_key"),
+                row.getString("request_hash"),
+                row.getString("state"),
+                row.getString("requested_by"),
+                row.getLong("created_at"),
+                row.getString("decided_by"),
+                NullableLong.get(row, "decided_at"),
+                row.getString("transfer_id"),
+                row.getInt("restored") != 0);
     }
 }

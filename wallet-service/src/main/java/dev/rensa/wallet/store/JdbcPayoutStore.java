@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Payouts and their lines in two tables. */
 public final class JdbcPayoutStore implements PayoutStore {
 
-    private static final String SELECT = "SELECT id, network, wallet_id, COALESCE(former_key, idempotency_key),"
-            + " request_hash, created_at, line_count, total, chain FROM payout";
+    private static final String SELECT = "SELECT id, network, wallet_id, COALESCE(former_key, idempotency_key)"
+            + " AS request_key, request_hash, created_at, line_count, total, chain FROM payout";
 
     private final Database database;
     private final JdbcTransferStore transfers;
@@ -53,40 +53,38 @@ public final class JdbcPayoutStore implements PayoutStore {
 
     @Override
     public Optional<Payout> findByIdempotencyKey(BlockHash network, WalletId wallet, String key) {
-        return database.queryOne(
-                SELECT + " WHERE network = ? AND wallet_id = ? AND idempotency_key = ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, wallet.value());
-                    statement.setString(3, key);
-                },
-                JdbcPayoutStore::read);
+        return database.read(sql -> sql.createQuery(
+                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND idempotency_key = :key")
+                .bind("network", network.toHex())
+                .bind("wallet", wallet.value())
+                .bind("key", key)
+                .map((row, _) -> read(row))
+                .findFirst());
     }
 
     @Override
     public List<Payout> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
-        return database.query(
-                SELECT + " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, wallet.value());
-                    statement.setString(3, before == null ? TransferRows.ABOVE_ALL_IDS : before.value());
-                    statement.setInt(4, limit);
-                },
-                JdbcPayoutStore::read);
+        return database.read(sql -> sql.createQuery(
+                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND id < :before ORDER BY"
+                                + " id DESC LIMIT :limit")
+                .bind("network", network.toHex())
+                .bind("wallet", wallet.value())
+                .bind("before", before == null ? TransferRows.ABOVE_ALL_IDS : before.value())
+                .bind("limit", limit)
+                .map((row, _) -> read(row))
+                .list());
     }
 
     @Override
     public List<Transfer> lines(TransferId id, int from, int limit) {
-        return database.query(
-                "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
-                        + " WHERE payout_id = ? AND line >= ? ORDER BY line LIMIT ?",
-                statement -> {
-                    statement.setString(1, id.value());
-                    statement.setInt(2, from);
-                    statement.setInt(3, limit);
-                },
-                TransferRows::read);
+        return database.read(sql -> sql.createQuery(
+                        "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
+                                + " WHERE payout_id = :id AND line >= :from ORDER BY line LIMIT :limit")
+                .bind("id", id.value())
+                .bind("from", from)
+                .bind("limit", limit)
+                .map((row, _) -> TransferRows.read(row))
+                .list());
     }
 
     @Override
@@ -138,14 +136,14 @@ public final class JdbcPayoutStore implements PayoutStore {
 
     private static Payout read(ResultSet row) throws SQLException {
         return new Payout(
-                new TransferId(row.getString(1)),
-                BlockHash.fromHex(row.getString(2)),
-                new WalletId(row.getString(3)),
-                row.getString(4),
-                row.getString(5),
-                row.getLong(6),
-                row.getInt(7),
-                row.getLong(8),
-                row.getInt(9) < 0);
+                new TransferId(row.getString("id")),
+                BlockHash.fromHex(row.getString("network")),
+                new WalletId(row.getString("wallet_id")),
+                row.getString("request_key"),
+                row.getString("request_hash"),
+                row.getLong("created_at"),
+                row.getInt("line_count"),
+                row.getLong("total"),
+                row.getInt("chain") < 0);
     }
 }

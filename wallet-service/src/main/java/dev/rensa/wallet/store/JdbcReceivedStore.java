@@ -10,7 +10,6 @@ import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.received.Search;
 import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -36,20 +35,14 @@ public final class JdbcReceivedStore implements ReceivedStore {
         String places = String.join(", ", Collections.nCopies(keys.size(), "?"));
         return database
                 .query(
-                        "SELECT wallet_id, account_index, public_key, created_at, label FROM account"
-                                + " WHERE public_key IN (" + places + ")",
+                        JdbcWalletStore.SELECT_ACCOUNT + " WHERE public_key IN (" + places + ")",
                         statement -> {
                             int place = 1;
                             for (PublicKey key : keys) {
                                 statement.setString(place++, key.toHex());
                             }
                         },
-                        row -> new Account(
-                                new WalletId(row.getString(1)),
-                                row.getInt(2),
-                                PublicKey.fromHex(row.getString(3)),
-                                row.getLong(4),
-                                row.getString(5)))
+                        JdbcWalletStore::readAccount)
                 .stream()
                 .collect(Collectors.toMap(Account::key, Function.identity()));
     }
@@ -61,24 +54,22 @@ public final class JdbcReceivedStore implements ReceivedStore {
             @Nullable PublicKey account,
             @Nullable ReceivedPayment before,
             int limit) {
-        return database.query(
-                SELECT + " WHERE network = ? AND " + (account == null ? "wallet_id" : "recipient") + " = ?"
-                        + (before == null ? "" : " AND (chain, height, position, id) < (?, ?, ?, ?)")
-                        + " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, account == null ? wallet.value() : account.toHex());
-                    statement.setInt(before == null ? 3 : setPlace(statement, before), limit);
-                },
-                row -> ReceivedRows.read(row, 1));
-    }
-
-    private static int setPlace(PreparedStatement statement, ReceivedPayment before) throws SQLException {
-        statement.setInt(3, before.chain());
-        statement.setLong(4, before.height());
-        statement.setInt(5, before.position());
-        statement.setString(6, before.id().toHex());
-        return 7;
+        String owner = account == null ? "wallet_id" : "recipient";
+        String older = before == null ? "" : " AND (chain, height, position, id) < (:chain, :height, :position, :id)";
+        return database.read(sql -> {
+            var query = sql.createQuery(SELECT + " WHERE network = :network AND " + owner + " = :owner" + older
+                            + " ORDER BY chain DESC," + " height DESC, position DESC, id DESC LIMIT :limit")
+                    .bind("network", network.toHex())
+                    .bind("owner", account == null ? wallet.value() : account.toHex())
+                    .bind("limit", limit);
+            if (before != null) {
+                query.bind("chain", before.chain())
+                        .bind("height", before.height())
+                        .bind("position", before.position())
+                        .bind("id", before.id().toHex());
+            }
+            return query.map((row, _) -> ReceivedRows.read(row)).list();
+        });
     }
 
     @Override
@@ -86,11 +77,8 @@ public final class JdbcReceivedStore implements ReceivedStore {
         return database.queryOne(
                 "SELECT request, next_height, end_height FROM received_search WHERE network = ?",
                 statement -> statement.setString(1, network.toHex()),
-                row -> {
-                    long end = row.getLong(3);
-                    Long fixed = row.wasNull() ? null : end;
-                    return new Search(row.getLong(1), row.getLong(2), fixed);
-                });
+                row -> new Search(
+                        row.getLong("request"), row.getLong("next_height"), NullableLong.get(row, "end_height")));
     }
 
     @Override
@@ -124,13 +112,12 @@ public final class JdbcReceivedStore implements ReceivedStore {
 
     @Override
     public Optional<ReceivedPayment> find(BlockHash network, WalletId wallet, Hash id) {
-        return database.queryOne(
-                SELECT + " WHERE network = ? AND id = ? AND wallet_id = ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, id.toHex());
-                    statement.setString(3, wallet.value());
-                },
-                row -> ReceivedRows.read(row, 1));
+        return database.read(
+                sql -> sql.createQuery(SELECT + " WHERE network = :network AND id = :id AND wallet_id = :wallet")
+                        .bind("network", network.toHex())
+                        .bind("id", id.toHex())
+                        .bind("wallet", wallet.value())
+                        .map((row, _) -> ReceivedRows.read(row))
+                        .findOne());
     }
 }

@@ -2,13 +2,11 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.Query;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -36,7 +34,7 @@ public final class JdbcTransferFeed implements TransferFeed {
     private static final String SELECT =
             "SELECT seq, transfer_id, transfer_event.version, at, transfer_event.state, actor, cause, network,"
                     + " wallet_id, account_index, sender, kind, recipient, amount, fee, valid_until, memo,"
-                    + " COALESCE(idempotency_key, former_key) FROM transfer_event JOIN transfer ON transfer.id ="
+                    + " COALESCE(idempotency_key, former_key) AS named FROM transfer_event JOIN transfer ON transfer.id ="
                     + " transfer_id";
 
     /** Of the payment what never changes, and of the step what was so then. */
@@ -122,7 +120,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                 upTo,
                 wanted,
                 limit,
-                row -> new ReceivedNotice(row.getLong(1), row.getLong(2), ReceivedRows.read(row, 3)));
+                row -> new ReceivedNotice(row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row)));
     }
 
     private <T> List<T> query(String select, long above, long upTo, Wanted wanted, int limit, Query.Row<T> row) {
@@ -175,25 +173,20 @@ public final class JdbcTransferFeed implements TransferFeed {
 
     private static TransferNotice read(ResultSet row) throws SQLException {
         return new TransferNotice(
-                row.getLong(1),
+                row.getLong("seq"),
                 new TransferEvent(
-                        new TransferId(row.getString(2)),
-                        row.getInt(3),
-                        row.getLong(4),
-                        TransferState.ofCode(row.getString(5)),
-                        row.getString(6),
-                        row.getString(7)),
-                BlockHash.fromHex(row.getString(8)),
-                new WalletId(row.getString(9)),
-                row.getInt(10),
-                PublicKey.fromHex(row.getString(11)),
-                row.getString(12),
-                new Order(
-                        PublicKey.fromHex(row.getString(13)),
-                        Amount.ofMon(row.getLong(14)),
-                        Amount.ofMon(row.getLong(15)),
-                        row.getLong(16),
-                        row.getString(17)),
-                row.getString(18));
+                        new TransferId(row.getString("transfer_id")),
+                        row.getInt("version"),
+                        row.getLong("at"),
+                        TransferState.ofCode(row.getString("state")),
+                        row.getString("actor"),
+                        row.getString("cause")),
+                BlockHash.fromHex(row.getString("network")),
+                new WalletId(row.getString("wallet_id")),
+                row.getInt("account_index"),
+                PublicKey.fromHex(row.getString("sender")),
+                row.getString("kind"),
+                TransferRows.readOrder(row),
+                row.getString("named"));
     }
 }

@@ -258,11 +258,11 @@ public final class JdbcTransferStore implements TransferStore {
                 statement -> statement.setString(1, id.value()),
                 row -> new TransferEvent(
                         id,
-                        row.getInt(1),
-                        row.getLong(2),
-                        TransferState.ofCode(row.getString(3)),
-                        row.getString(4),
-                        row.getString(5)));
+                        row.getInt("version"),
+                        row.getLong("at"),
+                        TransferState.ofCode(row.getString("state")),
+                        row.getString("actor"),
+                        row.getString("cause")));
     }
 
     @Override
@@ -270,7 +270,7 @@ public final class JdbcTransferStore implements TransferStore {
         return database.query(
                 "SELECT height, hash FROM followed_block WHERE network = ? ORDER BY height",
                 statement -> statement.setString(1, network.toHex()),
-                row -> new FollowedBlock(row.getLong(1), BlockHash.fromHex(row.getString(2))));
+                row -> new FollowedBlock(row.getLong("height"), BlockHash.fromHex(row.getString("hash"))));
     }
 
     @Override

@@ -2,9 +2,8 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.wallet.key.VaultRecord;
 import dev.rensa.wallet.key.VaultStore;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.Optional;
+import org.jdbi.v3.core.statement.Update;
 
 /** The vault, one row. */
 public final class JdbcVaultStore implements VaultStore {
@@ -17,43 +16,47 @@ public final class JdbcVaultStore implements VaultStore {
 
     @Override
     public Optional<VaultRecord> load() {
-        return database.queryOne(
-                "SELECT source, salt, memory_kib, iterations, sealed_key FROM vault WHERE id = 1",
-                statement -> {},
-                row -> new VaultRecord(
-                        row.getString(1), row.getString(2), row.getInt(3), row.getInt(4), row.getString(5)));
+        return database.read(sql -> sql.createQuery(
+                        "SELECT source, salt, memory_kib, iterations, sealed_key FROM vault WHERE id = 1")
+                .map((row, _) -> new VaultRecord(
+                        row.getString("source"),
+                        row.getString("salt"),
+                        row.getInt("memory_kib"),
+                        row.getInt("iterations"),
+                        row.getString("sealed_key")))
+                .findOne());
     }
 
     @Override
     public boolean add(VaultRecord vault) {
-        return database.write("the vault", connection -> {
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "INSERT INTO vault (source, salt, memory_kib, iterations, sealed_key, id) SELECT ?, ?, ?, ?, ?, 1"
-                            + " WHERE NOT EXISTS (SELECT 1 FROM wallet_secret) ON CONFLICT (id) DO NOTHING")) {
-                set(insert, vault);
-                return insert.executeUpdate() == 1;
-            }
-        });
+        return database.change(
+                "the vault",
+                sql -> write(
+                        vault,
+                        sql.createUpdate(
+                                "INSERT INTO vault (source, salt, memory_kib, iterations, sealed_key, id) SELECT"
+                                        + " :source, :salt, :memoryKib, :iterations, :sealedKey, 1 WHERE NOT EXISTS (SELECT 1"
+                                        + " FROM wallet_secret) ON CONFLICT (id) DO NOTHING")));
     }
 
     @Override
     public boolean replace(VaultRecord former, VaultRecord next) {
-        return database.write("the vault", connection -> {
-            try (PreparedStatement update = connection.prepareStatement(
-                    "UPDATE vault SET source = ?, salt = ?, memory_kib = ?, iterations = ?, sealed_key = ?"
-                            + " WHERE id = 1 AND sealed_key = ?")) {
-                set(update, next);
-                update.setString(6, former.sealedKey());
-                return update.executeUpdate() == 1;
-            }
-        });
+        return database.change(
+                "the vault",
+                sql -> write(
+                        next,
+                        sql.createUpdate(
+                                        "UPDATE vault SET source = :source, salt = :salt, memory_kib = :memoryKib, iterations"
+                                                + " = :iterations, sealed_key = :sealedKey WHERE id = 1 AND sealed_key = :former")
+                                .bind("former", former.sealedKey())));
     }
 
-    private static void set(PreparedStatement statement, VaultRecord vault) throws SQLException {
-        statement.setString(1, vault.source());
-        statement.setString(2, vault.salt());
-        statement.setInt(3, vault.memoryKib());
-        statement.setInt(4, vault.iterations());
-        statement.setString(5, vault.sealedKey());
+    private static boolean write(VaultRecord vault, Update update) {
+        update.bind("source", vault.source())
+                .bind("salt", vault.salt())
+                .bind("memoryKib", vault.memoryKib())
+                .bind("iterations", vault.iterations())
+                .bind("sealedKey", vault.sealedKey());
+        return update.execute() == 1;
     }
 }

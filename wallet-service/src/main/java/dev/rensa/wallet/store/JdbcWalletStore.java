@@ -5,12 +5,11 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletStore;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Wallets and accounts in two tables. */
@@ -18,6 +17,8 @@ public final class JdbcWalletStore implements WalletStore {
 
     private static final String SELECT = "SELECT id, label, created_at, wallet_secret.wallet_id FROM wallet"
             + " LEFT JOIN wallet_secret ON wallet_secret.wallet_id = wallet.id";
+
+    static final String SELECT_ACCOUNT = "SELECT wallet_id, account_index, public_key, created_at, label FROM account";
 
     private final Database database;
 
@@ -27,27 +28,23 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public void add(Wallet wallet, Optional<String> sealedSecret) {
-        database.write("wallet " + wallet.id(), connection -> {
-            try (PreparedStatement insert =
-                    connection.prepareStatement("INSERT INTO wallet (id, label, created_at) VALUES (?, ?, ?)")) {
-                insert.setString(1, wallet.id().value());
-                insert.setString(2, wallet.label());
-                insert.setLong(3, wallet.createdAtMillis());
-                insert.executeUpdate();
-            }
+        database.change("wallet " + wallet.id(), sql -> {
+            sql.createUpdate("INSERT INTO wallet (id, label, created_at) VALUES (:id, :label, :createdAtMillis)")
+                    .bind("id", wallet.id().value())
+                    .bind("label", wallet.label())
+                    .bind("createdAtMillis", wallet.createdAtMillis())
+                    .execute();
             if (sealedSecret.isPresent()) {
-                try (PreparedStatement insert =
-                        connection.prepareStatement("INSERT INTO wallet_secret (wallet_id, sealed) VALUES (?, ?)")) {
-                    insert.setString(1, wallet.id().value());
-                    insert.setString(2, sealedSecret.get());
-                    insert.executeUpdate();
-                }
+                sql.createUpdate("INSERT INTO wallet_secret (wallet_id, sealed) VALUES (:id, :sealed)")
+                        .bind("id", wallet.id().value())
+                        .bind("sealed", sealedSecret.get())
+                        .execute();
             }
             for (Account account : wallet.accounts()) {
                 if (sealedSecret.isPresent()) {
-                    takeOver(connection, account);
+                    takeOver(sql, account);
                 }
-                insert(connection, account);
+                insert(sql, account);
             }
             return true;
         });
@@ -55,9 +52,9 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public boolean addAccount(Account account) {
-        return database.write("account " + account.index(), connection -> {
-            takeOver(connection, account);
-            return insert(connection, account) == 1;
+        return database.change("account " + account.index(), sql -> {
+            takeOver(sql, account);
+            return insert(sql, account) == 1;
         });
     }
 
@@ -89,17 +86,13 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public List<Wallet> list(int offset, int limit) {
-        return database
-                .query(
-                        SELECT + " ORDER BY created_at, id LIMIT ? OFFSET ?",
-                        statement -> {
-                            statement.setInt(1, limit);
-                            statement.setInt(2, offset);
-                        },
-                        JdbcWalletStore::read)
-                .stream()
-                .map(this::withAccounts)
-                .toList();
+        List<Wallet> page =
+                database.read(sql -> sql.createQuery(SELECT + " ORDER BY created_at, id LIMIT :limit OFFSET :offset")
+                        .bind("limit", limit)
+                        .bind("offset", offset)
+                        .map((row, _) -> read(row))
+                        .list());
+        return page.stream().map(this::withAccounts).toList();
     }
 
     @Override
@@ -112,100 +105,91 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public void rename(WalletId id, String label) {
-        database.write("wallet " + id, connection -> {
-            try (PreparedStatement update = connection.prepareStatement("UPDATE wallet SET label = ? WHERE id = ?")) {
-                update.setString(1, label);
-                update.setString(2, id.value());
-                return update.executeUpdate();
-            }
-        });
+        database.change(
+                "wallet " + id,
+                sql -> sql.createUpdate("UPDATE wallet SET label = :label WHERE id = :id")
+                        .bind("label", label)
+                        .bind("id", id.value())
+                        .execute());
     }
 
     @Override
     public void rename(WalletId id, int index, @Nullable String label) {
-        database.write("account " + index, connection -> {
-            try (PreparedStatement update = connection.prepareStatement(
-                    "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?")) {
-                update.setString(1, label);
-                update.setString(2, id.value());
-                update.setInt(3, index);
-                return update.executeUpdate();
-            }
-        });
+        database.change(
+                "account " + index,
+                sql -> sql.createUpdate(
+                                "UPDATE account SET label = :label WHERE wallet_id = :id AND account_index = :index")
+                        .bind("label", label)
+                        .bind("id", id.value())
+                        .bind("index", index)
+                        .execute());
     }
 
     private static Wallet read(ResultSet row) throws SQLException {
         return new Wallet(
-                new WalletId(row.getString(1)), row.getString(2), row.getLong(3), row.getString(4) == null, List.of());
+                new WalletId(row.getString("id")),
+                row.getString("label"),
+                row.getLong("created_at"),
+                row.getString("wallet_id") == null,
+                List.of());
+    }
+
+    static Account readAccount(ResultSet row) throws SQLException {
+        return new Account(
+                new WalletId(row.getString("wallet_id")),
+                row.getInt("account_index"),
+                PublicKey.fromHex(row.getString("public_key")),
+                row.getLong("created_at"),
+                row.getString("label"));
     }
 
     private Wallet withAccounts(Wallet wallet) {
         List<Account> accounts = database.query(
-                "SELECT account_index, public_key, created_at, label FROM account WHERE wallet_id = ? ORDER BY account_index",
+                SELECT_ACCOUNT + " WHERE wallet_id = ? ORDER BY account_index",
                 statement -> statement.setString(1, wallet.id().value()),
-                row -> new Account(
-                        wallet.id(),
-                        row.getInt(1),
-                        PublicKey.fromHex(row.getString(2)),
-                        row.getLong(3),
-                        row.getString(4)));
+                JdbcWalletStore::readAccount);
         return new Wallet(wallet.id(), wallet.label(), wallet.createdAtMillis(), wallet.watchOnly(), accounts);
     }
 
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
-    private static void takeOver(Connection connection, Account account) throws SQLException {
-        Optional<String> watcher = watcher(connection, account.key());
+    private static void takeOver(Handle sql, Account account) {
+        String key = account.key().toHex();
+        Optional<String> watcher = sql.createQuery(
+                        "SELECT wallet_id FROM account WHERE public_key = :key AND wallet_id NOT IN (SELECT"
+                                + " wallet_id FROM wallet_secret)")
+                .bind("key", key)
+                .mapTo(String.class)
+                .findFirst();
         if (watcher.isEmpty()) {
             return;
         }
-        execute(
-                connection,
-                "DELETE FROM account WHERE public_key = ?",
-                account.key().toHex());
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?")) {
-            update.setString(1, account.wallet().value());
-            update.setInt(2, account.index());
-            update.setString(3, account.key().toHex());
-            update.executeUpdate();
-        }
-        String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ";
+        sql.execute("DELETE FROM account WHERE public_key = ?", key);
+        sql.createUpdate("UPDATE received_payment SET wallet_id = :wallet, account_index = :index WHERE"
+                        + " recipient = :key")
+                .bind("wallet", account.wallet().value())
+                .bind("index", account.index())
+                .bind("key", key)
+                .execute();
+        String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = :id)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
-            execute(
-                    connection,
-                    "DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore + table + ".wallet_id)",
-                    watcher.get());
+            sql.createUpdate("DELETE FROM " + table + " WHERE wallet_id = :id" + unlessItWatchesMore)
+                    .bind("id", watcher.get())
+                    .execute();
         }
-        execute(connection, "DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore + "wallet.id)", watcher.get());
+        sql.createUpdate("DELETE FROM wallet WHERE id = :id" + unlessItWatchesMore)
+                .bind("id", watcher.get())
+                .execute();
     }
 
-    private static Optional<String> watcher(Connection connection, PublicKey key) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("SELECT wallet_id FROM account WHERE public_key = ?"
-                + " AND wallet_id NOT IN (SELECT wallet_id FROM wallet_secret)")) {
-            query.setString(1, key.toHex());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-            }
-        }
-    }
-
-    private static void execute(Connection connection, String sql, String parameter) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, parameter);
-            statement.executeUpdate();
-        }
-    }
-
-    private static int insert(Connection connection, Account account) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO account (wallet_id, account_index, public_key, created_at, label) VALUES (?, ?, ?, ?, ?)"
-                        + " ON CONFLICT (wallet_id, account_index) DO NOTHING")) {
-            insert.setString(1, account.wallet().value());
-            insert.setInt(2, account.index());
-            insert.setString(3, account.key().toHex());
-            insert.setLong(4, account.createdAtMillis());
-            insert.setString(5, account.label());
-            return insert.executeUpdate();
-        }
+    private static int insert(Handle sql, Account account) {
+        return sql.createUpdate("INSERT INTO account (wallet_id, account_index, public_key, created_at, label) VALUES"
+                        + " (:wallet, :index, :key, :createdAtMillis, :label) ON CONFLICT (wallet_id,"
+                        + " account_index) DO NOTHING")
+                .bind("wallet", account.wallet().value())
+                .bind("index", account.index())
+                .bind("key", account.key().toHex())
+                .bind("createdAtMillis", account.createdAtMillis())
+                .bind("label", account.label())
+                .execute();
     }
 }

@@ -6,8 +6,6 @@ import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Webhook;
 import dev.rensa.wallet.webhook.WebhookStore;
 import java.net.URI;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
 
 /** Webhooks and their deliveries in two tables. */
 public final class JdbcWebhookStore implements WebhookStore {
@@ -33,36 +33,31 @@ public final class JdbcWebhookStore implements WebhookStore {
 
     @Override
     public boolean add(Webhook webhook, String sealedSecret) {
-        return database.write("a webhook", connection -> {
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "INSERT INTO webhook (id, label, url, sealed_secret, types, wallet_id, position, created_at,"
-                            + " created_by) SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?"
-                            + " WHERE (SELECT COUNT(*) FROM webhook) < " + Webhook.MAX_WEBHOOKS)) {
-                insert.setString(1, webhook.id());
-                insert.setString(2, webhook.label());
-                insert.setString(3, webhook.url().toString());
-                insert.setString(4, sealedSecret);
-                insert.setString(
-                        5,
-                        webhook.types().stream().sorted().map(NoticeType::code).collect(Collectors.joining(",")));
-                insert.setString(
-                        6, webhook.wallet() == null ? null : webhook.wallet().value());
-                insert.setLong(7, webhook.position());
-                insert.setLong(8, webhook.createdAtMillis());
-                insert.setString(9, webhook.createdBy());
-                return insert.executeUpdate() == 1;
-            }
-        });
+        String types = webhook.types().stream().sorted().map(NoticeType::code).collect(Collectors.joining(","));
+        String wallet = webhook.wallet() == null ? null : webhook.wallet().value();
+        return database.change(
+                "a webhook",
+                sql -> sql.createUpdate(
+                                        "INSERT INTO webhook (id, label, url, sealed_secret, types, wallet_id, position,"
+                                                + " created_at, created_by) SELECT :id, :label, :url, :secret, :types, :wallet,"
+                                                + " :position, :createdAtMillis, :createdBy WHERE (SELECT COUNT(*) FROM webhook) <"
+                                                + " " + Webhook.MAX_WEBHOOKS)
+                                .bind("id", webhook.id())
+                                .bind("label", webhook.label())
+                                .bind("url", webhook.url().toString())
+                                .bind("secret", sealedSecret)
+                                .bind("types", types)
+                                .bind("wallet", wallet)
+                                .bind("position", webhook.position())
+                                .bind("createdAtMillis", webhook.createdAtMillis())
+                                .bind("createdBy", webhook.createdBy())
+                                .execute()
+                        == 1);
     }
 
     @Override
     public boolean remove(String id) {
-        return database.write("a webhook", connection -> {
-            try (PreparedStatement delete = connection.prepareStatement("DELETE FROM webhook WHERE id = ?")) {
-                delete.setString(1, id);
-                return delete.executeUpdate() == 1;
-            }
-        });
+        return database.change("a webhook", sql -> sql.execute("DELETE FROM webhook WHERE id = ?", id) == 1);
     }
 
     @Override
@@ -86,35 +81,39 @@ public final class JdbcWebhookStore implements WebhookStore {
 
     @Override
     public void plan(Webhook webhook, List<Long> sequences, long position, long nowMillis) {
-        database.write("deliveries", connection -> {
-            if (!move(connection, webhook, position)) {
+        database.change("deliveries", sql -> {
+            int moved = sql.createUpdate(
+                            "UPDATE webhook SET position = :position WHERE id = :id AND position = :former")
+                    .bind("position", position)
+                    .bind("id", webhook.id())
+                    .bind("former", webhook.position())
+                    .execute();
+            if (moved == 0) {
                 return false;
             }
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "INSERT INTO webhook_delivery (webhook_id, seq, state, attempts, next_at) VALUES (?, ?, ?, 0, ?)")) {
-                for (long sequence : sequences) {
-                    insert.setString(1, webhook.id());
-                    insert.setLong(2, sequence);
-                    insert.setString(3, Delivery.WAITING);
-                    insert.setLong(4, nowMillis);
-                    insert.addBatch();
-                }
-                insert.executeBatch();
+            PreparedBatch insert =
+                    sql.prepareBatch("INSERT INTO webhook_delivery (webhook_id, seq, state, attempts, next_at) VALUES"
+                            + " (:webhook, :sequence, :state, 0, :nowMillis)");
+            for (long sequence : sequences) {
+                insert.bind("webhook", webhook.id())
+                        .bind("sequence", sequence)
+                        .bind("state", Delivery.WAITING)
+                        .bind("nowMillis", nowMillis)
+                        .add();
             }
+            insert.execute();
             return true;
         });
     }
 
     @Override
     public int waiting(String webhook) {
-        return database.queryOne(
-                        "SELECT COUNT(*) FROM webhook_delivery WHERE webhook_id = ? AND state = ?",
-                        statement -> {
-                            statement.setString(1, webhook);
-                            statement.setString(2, Delivery.WAITING);
-                        },
-                        row -> row.getInt(1))
-                .orElse(0);
+        return database.read(sql -> sql.createQuery(
+                        "SELECT COUNT(*) FROM webhook_delivery WHERE webhook_id = :webhook AND state = :state")
+                .bind("webhook", webhook)
+                .bind("state", Delivery.WAITING)
+                .mapTo(int.class)
+                .one());
     }
 
     @Override
@@ -123,28 +122,28 @@ public final class JdbcWebhookStore implements WebhookStore {
             return List.of();
         }
         return database.together("a webhook's turn", () -> {
-            if (!database.write("a webhook's turn", connection -> turn(connection, webhook, nowMillis, untilMillis))) {
+            if (!database.change("a webhook's turn", sql -> turn(sql, webhook, nowMillis, untilMillis))) {
                 return List.of();
             }
             // Asked again: whoever had the turn before may have told some of them meanwhile, or all.
             List<Delivery> due = due(webhook, nowMillis, limit);
             if (due.isEmpty()) {
-                database.write("a webhook's turn", connection -> endTurn(connection, webhook, untilMillis));
+                database.change("a webhook's turn", sql -> endTurn(sql, webhook, untilMillis));
             }
             return due;
         });
     }
 
     private List<Delivery> due(String webhook, long nowMillis, int limit) {
-        return database.query(
-                SELECT_DELIVERY + " WHERE webhook_id = ? AND state = ? AND next_at <= ? ORDER BY seq LIMIT ?",
-                statement -> {
-                    statement.setString(1, webhook);
-                    statement.setString(2, Delivery.WAITING);
-                    statement.setLong(3, nowMillis);
-                    statement.setInt(4, limit);
-                },
-                JdbcWebhookStore::readDelivery);
+        return database.read(sql -> sql.createQuery(
+                        SELECT_DELIVERY + " WHERE webhook_id = :webhook AND state = :state AND next_at <="
+                                + " :nowMillis ORDER BY seq LIMIT :limit")
+                .bind("webhook", webhook)
+                .bind("state", Delivery.WAITING)
+                .bind("nowMillis", nowMillis)
+                .bind("limit", limit)
+                .map((row, _) -> readDelivery(row))
+                .list());
     }
 
     @Override
@@ -154,24 +153,23 @@ public final class JdbcWebhookStore implements WebhookStore {
             List<Delivery> taken,
             List<Delivery> others,
             Optional<Webhook.Attempt> last) {
-        database.write("deliveries", connection -> {
-            boolean inTurn = endTurn(connection, webhook, untilMillis);
-            try (PreparedStatement delete =
-                    connection.prepareStatement("DELETE FROM webhook_delivery WHERE webhook_id = ? AND seq = ?")) {
-                for (Delivery delivery : taken) {
-                    delete.setString(1, webhook);
-                    delete.setLong(2, delivery.sequence());
-                    delete.addBatch();
-                }
-                delete.executeBatch();
+        database.change("deliveries", sql -> {
+            boolean inTurn = endTurn(sql, webhook, untilMillis);
+            PreparedBatch delete =
+                    sql.prepareBatch("DELETE FROM webhook_delivery WHERE webhook_id = :webhook AND seq = :sequence");
+            for (Delivery delivery : taken) {
+                delete.bind("webhook", webhook)
+                        .bind("sequence", delivery.sequence())
+                        .add();
             }
+            delete.execute();
             if (inTurn) {
-                update(connection, webhook, others);
+                update(sql, webhook, others);
                 if (last.isPresent()) {
-                    note(connection, webhook, last.get());
+                    note(sql, webhook, last.get());
                 }
                 if (others.stream().anyMatch(each -> each.state().equals(Delivery.DEAD))) {
-                    forgetOldest(connection, webhook);
+                    forgetOldest(sql, webhook);
                 }
             }
             return true;
@@ -179,132 +177,116 @@ public final class JdbcWebhookStore implements WebhookStore {
     }
 
     /** One replica at a time tells a webhook. */
-    private static boolean turn(Connection connection, String webhook, long nowMillis, long untilMillis)
-            throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement("UPDATE webhook SET busy_until = ? WHERE id = ? AND busy_until <= ?")) {
-            update.setLong(1, untilMillis);
-            update.setString(2, webhook);
-            update.setLong(3, nowMillis);
-            return update.executeUpdate() == 1;
-        }
+    private static boolean turn(Handle sql, String webhook, long nowMillis, long untilMillis) {
+        return sql.createUpdate("UPDATE webhook SET busy_until = :untilMillis WHERE id = :webhook AND busy_until <="
+                                + " :nowMillis")
+                        .bind("untilMillis", untilMillis)
+                        .bind("webhook", webhook)
+                        .bind("nowMillis", nowMillis)
+                        .execute()
+                == 1;
     }
 
-    private static boolean endTurn(Connection connection, String webhook, long untilMillis) throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement("UPDATE webhook SET busy_until = 0 WHERE id = ? AND busy_until = ?")) {
-            update.setString(1, webhook);
-            update.setLong(2, untilMillis);
-            return update.executeUpdate() == 1;
-        }
+    private static boolean endTurn(Handle sql, String webhook, long untilMillis) {
+        return sql.createUpdate("UPDATE webhook SET busy_until = 0 WHERE id = :webhook AND busy_until = :untilMillis")
+                        .bind("webhook", webhook)
+                        .bind("untilMillis", untilMillis)
+                        .execute()
+                == 1;
     }
 
     @Override
     public List<Delivery> list(String webhook, String state, long after, int limit) {
-        return database.query(
-                SELECT_DELIVERY + " WHERE webhook_id = ? AND state = ? AND seq > ? ORDER BY seq LIMIT ?",
-                statement -> {
-                    statement.setString(1, webhook);
-                    statement.setString(2, state);
-                    statement.setLong(3, after);
-                    statement.setInt(4, limit);
-                },
-                JdbcWebhookStore::readDelivery);
+        return database.read(sql -> sql.createQuery(
+                        SELECT_DELIVERY + " WHERE webhook_id = :webhook AND state = :state AND seq > :after"
+                                + " ORDER BY seq LIMIT :limit")
+                .bind("webhook", webhook)
+                .bind("state", state)
+                .bind("after", after)
+                .bind("limit", limit)
+                .map((row, _) -> readDelivery(row))
+                .list());
     }
 
     @Override
     public int revive(String webhook, long nowMillis) {
-        return database.write("deliveries", connection -> {
-            try (PreparedStatement update = connection.prepareStatement("UPDATE webhook_delivery SET state = ?,"
-                    + " attempts = 0, next_at = ? WHERE webhook_id = ? AND state = ?")) {
-                update.setString(1, Delivery.WAITING);
-                update.setLong(2, nowMillis);
-                update.setString(3, webhook);
-                update.setString(4, Delivery.DEAD);
-                return update.executeUpdate();
-            }
-        });
+        return database.change(
+                "deliveries",
+                sql -> sql.createUpdate(
+                                "UPDATE webhook_delivery SET state = :waiting, attempts = 0, next_at = :nowMillis"
+                                        + " WHERE webhook_id = :webhook AND state = :dead")
+                        .bind("waiting", Delivery.WAITING)
+                        .bind("nowMillis", nowMillis)
+                        .bind("webhook", webhook)
+                        .bind("dead", Delivery.DEAD)
+                        .execute());
     }
 
-    private static boolean move(Connection connection, Webhook webhook, long position) throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement("UPDATE webhook SET position = ? WHERE id = ? AND position = ?")) {
-            update.setLong(1, position);
-            update.setString(2, webhook.id());
-            update.setLong(3, webhook.position());
-            return update.executeUpdate() == 1;
+    private static void update(Handle sql, String webhook, List<Delivery> deliveries) {
+        PreparedBatch update =
+                sql.prepareBatch("UPDATE webhook_delivery SET state = :state, attempts = :attempts, next_at ="
+                        + " :nextAtMillis, last_at = :lastAtMillis, last_result = :lastResult WHERE webhook_id ="
+                        + " :webhook AND seq = :sequence");
+        for (Delivery delivery : deliveries) {
+            update.bind("webhook", webhook)
+                    .bind("sequence", delivery.sequence())
+                    .bind("state", delivery.state())
+                    .bind("attempts", delivery.attempts())
+                    .bind("nextAtMillis", delivery.nextAtMillis())
+                    .bind("lastAtMillis", delivery.lastAtMillis())
+                    .bind("lastResult", delivery.lastResult())
+                    .add();
         }
+        update.execute();
     }
 
-    private static void update(Connection connection, String webhook, List<Delivery> deliveries) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement("UPDATE webhook_delivery SET state = ?,"
-                + " attempts = ?, next_at = ?, last_at = ?, last_result = ? WHERE webhook_id = ? AND seq = ?")) {
-            for (Delivery delivery : deliveries) {
-                update.setString(1, delivery.state());
-                update.setInt(2, delivery.attempts());
-                update.setLong(3, delivery.nextAtMillis());
-                NullableLong.set(update, 4, delivery.lastAtMillis());
-                update.setString(5, delivery.lastResult());
-                update.setString(6, webhook);
-                update.setLong(7, delivery.sequence());
-                update.addBatch();
-            }
-            update.executeBatch();
-        }
+    private static void note(Handle sql, String webhook, Webhook.Attempt last) {
+        sql.createUpdate("UPDATE webhook SET last_seq = :sequence, last_at = :atMillis, last_result = :result"
+                        + " WHERE id = :id")
+                .bind("sequence", last.sequence())
+                .bind("atMillis", last.atMillis())
+                .bind("result", last.result())
+                .bind("id", webhook)
+                .execute();
     }
 
-    private static void note(Connection connection, String webhook, Webhook.Attempt last) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE webhook SET last_seq = ?, last_at = ?, last_result = ? WHERE id = ?")) {
-            update.setLong(1, last.sequence());
-            update.setLong(2, last.atMillis());
-            update.setString(3, last.result());
-            update.setString(4, webhook);
-            update.executeUpdate();
-        }
-    }
-
-    private static void forgetOldest(Connection connection, String webhook) throws SQLException {
-        try (PreparedStatement delete =
-                connection.prepareStatement("DELETE FROM webhook_delivery WHERE webhook_id = ? AND state = ?"
-                        + " AND seq <= (SELECT seq FROM webhook_delivery WHERE webhook_id = ? AND state = ?"
-                        + " ORDER BY seq DESC LIMIT 1 OFFSET " + Delivery.MAX_DEAD + ")")) {
-            delete.setString(1, webhook);
-            delete.setString(2, Delivery.DEAD);
-            delete.setString(3, webhook);
-            delete.setString(4, Delivery.DEAD);
-            delete.executeUpdate();
-        }
+    private static void forgetOldest(Handle sql, String webhook) {
+        sql.createUpdate("DELETE FROM webhook_delivery WHERE webhook_id = :webhook AND state = :dead AND seq"
+                        + " <= (SELECT seq FROM webhook_delivery WHERE webhook_id = :webhook AND state = :dead"
+                        + " ORDER BY seq DESC LIMIT 1 OFFSET " + Delivery.MAX_DEAD + ")")
+                .bind("webhook", webhook)
+                .bind("dead", Delivery.DEAD)
+                .execute();
     }
 
     private static Webhook read(ResultSet row) throws SQLException {
-        String types = row.getString(4);
-        String wallet = row.getString(5);
-        String result = row.getString(11);
+        String types = row.getString("types");
+        String wallet = row.getString("wallet_id");
+        String result = row.getString("last_result");
         return new Webhook(
-                row.getString(1),
-                row.getString(2),
-                URI.create(row.getString(3)),
+                row.getString("id"),
+                row.getString("label"),
+                URI.create(row.getString("url")),
                 types.isEmpty()
                         ? Set.of()
                         : Arrays.stream(types.split(",", -1))
                                 .flatMap(type -> NoticeType.named(type).stream())
                                 .collect(Collectors.toUnmodifiableSet()),
                 wallet == null ? null : new WalletId(wallet),
-                row.getLong(6),
-                row.getLong(7),
-                row.getString(8),
-                result == null ? null : new Webhook.Attempt(row.getLong(9), row.getLong(10), result));
+                row.getLong("position"),
+                row.getLong("created_at"),
+                row.getString("created_by"),
+                result == null ? null : new Webhook.Attempt(row.getLong("last_seq"), row.getLong("last_at"), result));
     }
 
     private static Delivery readDelivery(ResultSet row) throws SQLException {
         return new Delivery(
-                row.getString(1),
-                row.getLong(2),
-                row.getString(3),
-                row.getInt(4),
-                row.getLong(5),
-                NullableLong.get(row, 6),
-                row.getString(7));
+                row.getString("webhook_id"),
+                row.getLong("seq"),
+                row.getString("state"),
+                row.getInt("attempts"),
+                row.getLong("next_at"),
+                NullableLong.get(row, "last_at"),
+                row.getString("last_result"));
     }
 }

@@ -19,12 +19,8 @@ final class NullableLong {
         }
     }
 
-    static @Nullable Long get(ResultSet row, int column) throws SQLException {
+    static @Nullable Long get(ResultSet row, String column) throws SQLException {
         long value = row.getLong(column);
         return row.wasNull() ? null : value;
-    }
-
-    static @Nullable Long get(ResultSet row, String column) throws SQLException {
-        return get(row, row.findColumn(column));
     }
 }

@@ -64,25 +64,25 @@ final class ReceivedRows {
         statement.setLong(first + 6, atMillis);
     }
 
-    /** Reads {@link #SELECTED}, from the given column on. */
-    static ReceivedPayment read(ResultSet row, int first) throws SQLException {
-        String sender = row.getString(first + 6);
+    /** Reads {@link #SELECTED}. */
+    static ReceivedPayment read(ResultSet row) throws SQLException {
+        String sender = row.getString("sender");
         return new ReceivedPayment(
-                BlockHash.fromHex(row.getString(first)),
-                Hash.fromHex(row.getString(first + 1)),
-                ReceivedPayment.Kind.ofCode(row.getString(first + 2)),
-                new WalletId(row.getString(first + 3)),
-                row.getInt(first + 4),
-                PublicKey.fromHex(row.getString(first + 5)),
+                BlockHash.fromHex(row.getString("network")),
+                Hash.fromHex(row.getString("id")),
+                ReceivedPayment.Kind.ofCode(row.getString("kind")),
+                new WalletId(row.getString("wallet_id")),
+                row.getInt("account_index"),
+                PublicKey.fromHex(row.getString("recipient")),
                 sender == null ? null : PublicKey.fromHex(sender),
-                Amount.ofMon(row.getLong(first + 7)),
-                row.getString(first + 8),
-                row.getLong(first + 9),
-                row.getInt(first + 10),
-                BlockHash.fromHex(row.getString(first + 11)),
-                row.getLong(first + 12),
-                ReceivedState.ofCode(row.getString(first + 13)),
-                row.getInt(first + 14),
-                row.getInt(first + 15));
+                Amount.ofMon(row.getLong("amount")),
+                row.getString("memo"),
+                row.getLong("height"),
+                row.getInt("position"),
+                BlockHash.fromHex(row.getString("block")),
+                row.getLong("block_at"),
+                ReceivedState.ofCode(row.getString("state")),
+                row.getInt("version"),
+                row.getInt("chain"));
     }
 }

@@ -107,12 +107,7 @@ final class TransferRows {
                 row.getInt("account_index"),
                 PublicKey.fromHex(row.getString("sender")),
                 row.getString("kind"),
-                new Order(
-                        PublicKey.fromHex(row.getString("recipient")),
-                        Amount.ofMon(row.getLong("amount")),
-                        Amount.ofMon(row.getLong("fee")),
-                        row.getLong("valid_until"),
-                        row.getString("memo")),
+                readOrder(row),
                 row.getString("named"),
                 row.getString("request_hash"),
                 row.getLong("created_at"),
@@ -127,6 +122,15 @@ final class TransferRows {
                 row.getString("reason_code"),
                 row.getString("reason"),
                 row.getInt("chain"));
+    }
+
+    static Order readOrder(ResultSet row) throws SQLException {
+        return new Order(
+                PublicKey.fromHex(row.getString("recipient")),
+                Amount.ofMon(row.getLong("amount")),
+                Amount.ofMon(row.getLong("fee")),
+                row.getLong("valid_until"),
+                row.getString("memo"));
     }
 
     private static void setChanging(PreparedStatement statement, int first, Transfer transfer) throws SQLException {

@@ -40,7 +40,7 @@ public final class Changes {
                 throw refused("it is not signed yet: try again in a moment");
             }
             requireRaised(current, fee);
-            Order raised = withFee(current.order(), fee);
+            Order raised = current.order().withFee(fee);
             Funds.requirePayable(
                     raised.cost().mon(),
                     view,
@@ -62,12 +62,10 @@ public final class Changes {
             if (current.isBeingCancelled()) {
                 return current;
             }
-            Order nothing = new Order(
+            Order nothing = Order.selfPayment(
                     current.sender(),
-                    Amount.ofMon(1),
                     Amount.ofMon(leastFee(current)),
-                    current.order().validUntil(),
-                    "");
+                    current.order().validUntil());
             return ledger.resign(current, nothing, actor, "to be cancelled by a payment of 1 mon to its own account");
         });
     }
@@ -113,10 +111,6 @@ public final class Changes {
         long fee = transfer.highestFee();
         long more = Math.max(1, Math.ceilDiv(fee, REPLACEMENT_SHARE));
         return fee > Long.MAX_VALUE - 1 - more ? Long.MAX_VALUE - 1 : fee + more;
-    }
-
-    private static Order withFee(Order order, Amount fee) {
-        return new Order(order.recipient(), order.amount(), fee, order.validUntil(), order.memo());
     }
 
     private static TransferRefusedException refused(String why) {

@@ -303,7 +303,7 @@ final class Ledger {
                 new TransferRequest(
                         network,
                         new Account(later.wallet(), later.account(), later.sender(), now, null),
-                        new Order(later.sender(), Amount.ofMon(1), fee, 0, ""),
+                        Order.selfPayment(later.sender(), fee, 0),
                         null,
                         "",
                         Transition.WALLET),

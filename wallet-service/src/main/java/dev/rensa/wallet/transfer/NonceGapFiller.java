@@ -132,8 +132,8 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(asked, least, most));
-        Order nothing = new Order(
-                transfer.sender(), Amount.ofMon(1), fee, transfer.order().validUntil(), "");
+        Order nothing =
+                Order.selfPayment(transfer.sender(), fee, transfer.order().validUntil());
         try {
             return Optional.of(ledger.resign(
                     transfer,

@@ -20,4 +20,13 @@ public record Order(PublicKey recipient, Amount amount, Amount fee, long validUn
     public Amount cost() {
         return amount.plus(fee);
     }
+
+    Order withFee(Amount newFee) {
+        return new Order(recipient, amount, newFee, validUntil, memo);
+    }
+
+    /** A payment that only uses up a nonce, to fill a gap or to cancel a transfer. */
+    static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
+        return new Order(account, Amount.ofMon(1), fee, validUntil, "");
+    }
 }
