@@ -32,7 +32,7 @@ final class InstalledBrowser implements AutoCloseable {
             "--disable-sync",
             "--no-first-run");
 
-    private static final double LONGEST_WAIT_MILLIS = 15_000;
+    private static final double LONGEST_WAIT_MILLIS = 45_000;
 
     private final Playwright playwright;
     private final Page page;

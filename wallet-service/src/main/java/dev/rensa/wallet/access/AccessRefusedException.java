@@ -2,7 +2,7 @@ package dev.rensa.wallet.access;
 
 import java.io.Serial;
 
-/** What somebody wants to do with keys cannot be done. The message is a sentence for the client. */
+/** An operation on API keys was refused. The message is for the client. */
 public final class AccessRefusedException extends RuntimeException {
 
     @Serial

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Addresses that one client can take as he likes. */
+/** Groups the IP addresses that a single client can choose freely. */
 public final class AddressGroup {
 
     /** An end site has a network of 64 bits at least to itself (RFC 6177), with 2^64 addresses. */

@@ -28,7 +28,7 @@ public record ApiKey(
         return revokedAtMillis == null;
     }
 
-    /** Without the hash: whoever reads a log need not have it. */
+    /** Omits the hash, which must not appear in logs. */
     @Override
     public String toString() {
         return "ApiKey[" + id + ", " + name + ", " + role.code() + "]";

@@ -2,7 +2,7 @@ package dev.rensa.wallet.access;
 
 import java.util.List;
 
-/** Where API keys rest. Safe for use by several threads. */
+/** Stores API keys. Thread-safe. */
 public interface ApiKeyStore {
 
     void add(ApiKey key);

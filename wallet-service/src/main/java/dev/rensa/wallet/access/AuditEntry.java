@@ -1,7 +1,7 @@
 package dev.rensa.wallet.access;
 
 /**
- * Something that somebody ordered, for ever.
+ * A permanent record of an administrative action.
  *
  * @param id sorts by time
  * @param actor who: {@code key:NAME}, {@code token:SUBJECT} or {@code local}

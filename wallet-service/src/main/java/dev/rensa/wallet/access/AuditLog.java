@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what was ordered apart from transfers, which have logs of their own. Safe for use by several threads. */
+/** Records administrative actions. Transfers have their own log. Thread-safe. */
 public final class AuditLog {
 
     private static final int RANDOM_BYTES = 8;

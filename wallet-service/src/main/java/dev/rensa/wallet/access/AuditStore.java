@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where the log of what was ordered rests: lines are added and read, nothing else. */
+/** Append-only storage of the audit log. */
 public interface AuditStore {
 
     void add(AuditEntry entry);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * All API keys, in memory as in the store: no request waits for the database to learn who makes it. A key that another
- * replica made or revoked is known after the next {@link #refresh()}. Safe for use by several threads.
+ * Keeps all API keys in memory, so that authentication needs no query. Changes by other replicas appear after the next
+ * {@link #refresh()}. Thread-safe.
  */
 public final class KeyRing {
 
@@ -79,17 +79,18 @@ public final class KeyRing {
         if (isOpen() && role != Role.ADMIN) {
             throw new AccessRefusedException(
                     "first-key-must-be-admin",
-                    "from the first key on every call needs one: make the first an administrator's, so that somebody"
-                            + " can make the next");
+                    "the first key must have the role admin, because only an administrator can create "
+                            + "further keys");
         }
         if (name.equals(CONFIGURED)) {
             throw new AccessRefusedException(
-                    "reserved-name", "the log calls the configuration's key " + CONFIGURED + ": choose another name");
+                    "reserved-name",
+                    "the name " + CONFIGURED + " is reserved for the configured key: choose another name");
         }
         List<ApiKey> all = store.list();
         if (all.stream().filter(ApiKey::active).count() >= MAX_KEYS) {
             throw new AccessRefusedException(
-                    "too-many-keys", "there are " + MAX_KEYS + " keys that hold: revoke some first");
+                    "too-many-keys", "the limit of " + MAX_KEYS + " active keys is reached: revoke some first");
         }
         List<ApiKey> forgotten = all.stream()
                 .filter(each -> !each.active())
@@ -120,8 +121,7 @@ public final class KeyRing {
         if (!othersAdminister
                 && activeByHash.values().stream().anyMatch(key -> key.id().equals(id))) {
             throw new AccessRefusedException(
-                    "last-admin-key",
-                    "this is the last administrator's key: make another first, or nobody could make one again");
+                    "last-admin-key", "the last administrator's key cannot be revoked: create another one first");
         }
         boolean revoked = audit.order(by, "key-revoked", "key " + id, () -> store.revoke(id, clock.millis(), by));
         refresh();
@@ -143,9 +143,8 @@ public final class KeyRing {
 
     private static ApiKey configuredKey(String secret, long now) {
         if (secret.length() < KeySecret.MIN_LENGTH || secret.length() > KeySecret.MAX_LENGTH) {
-            throw new IllegalArgumentException(
-                    "rensa.wallet.access.admin-key must have " + KeySecret.MIN_LENGTH + " to " + KeySecret.MAX_LENGTH
-                            + " characters that nobody can guess: make it with `openssl rand -hex 32`");
+            throw new IllegalArgumentException("rensa.wallet.access.admin-key must have " + KeySecret.MIN_LENGTH
+                    + " to " + KeySecret.MAX_LENGTH + " random characters: generate it with `openssl rand -hex 32`");
         }
         return new ApiKey(CONFIGURED, CONFIGURED, Role.ADMIN, KeySecret.hash(secret), now, "configuration", null, null);
     }

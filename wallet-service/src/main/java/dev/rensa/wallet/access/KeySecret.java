@@ -6,10 +6,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/**
- * Secrets of API keys: 256 random bits. That is beyond guessing, so one SHA-256 keeps them; a slow hash would only make
- * each request slow.
- */
+/** Secrets of API keys. They have 256 random bits, so one SHA-256 protects them as well as a slow hash would. */
 public final class KeySecret {
 
     /** What a secret begins with, so that scanners find one that was published by mistake. */

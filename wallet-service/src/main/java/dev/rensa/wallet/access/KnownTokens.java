@@ -2,13 +2,10 @@ package dev.rensa.wallet.access;
 
 import java.util.LinkedHashSet;
 
-/**
- * Hashes of the tokens that held when they were checked last: whoever brings one of them is no stranger, and is not held up
- * by strangers of the same address. Safe for use by several threads.
- */
+/** Hashes of recently verified tokens. These tokens do not share the rate limit of anonymous requests. Thread-safe. */
 public final class KnownTokens {
 
-    /** Tokens that are remembered; the one that came first leaves first, and is a stranger's once more. */
+    /** Maximum number of tokens. The oldest is evicted first and counts as anonymous again. */
     static final int MAX_TOKENS = 10_000;
 
     /** Guarded by itself. */

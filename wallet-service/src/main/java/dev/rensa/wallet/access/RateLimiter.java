@@ -5,13 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/**
- * Token buckets, one for each client: so many requests a second, and a burst of as many as two seconds bring. Safe for use
- * by several threads.
- */
+/** One token bucket per client. The burst size is two seconds of requests. Thread-safe. */
 public final class RateLimiter {
 
-    /** Clients that are remembered. Whoever is forgotten begins with a full bucket, so a client is what is dear to change. */
+    /** Maximum number of clients. An evicted client gets a full bucket, so its identity must be expensive to change. */
     static final int MAX_CLIENTS = 10_000;
 
     private static final double BURST_SECONDS = 2;

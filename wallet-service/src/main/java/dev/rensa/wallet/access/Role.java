@@ -13,7 +13,7 @@ public enum Role {
     READER,
     /** Moves money within the wallets' policies, and whatever a reader may. */
     SPENDER,
-    /** Approves or refuses transfers that somebody else asked for, and whatever a reader may. */
+    /** Reads, and approves or refuses the transfers of others. */
     APPROVER,
     /** Makes wallets, policies and keys, locks and unlocks, and whatever all others may. */
     ADMIN;

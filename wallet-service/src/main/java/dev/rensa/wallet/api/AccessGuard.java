@@ -17,7 +17,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** Looks at every request on the API's port before anything else does: where it comes from, and how many came before. */
+/** Checks the origin and the rate limit of every API request before it is processed. */
 @Singleton
 class AccessGuard {
 
@@ -26,10 +26,10 @@ class AccessGuard {
 
     private final AccessSettings settings;
     private final KeyRing ring;
-    /** Any text looks like a token until it was checked: before that it is a stranger's. */
+    /** A token counts as anonymous until it is verified. */
     private final KnownTokens tokens = new KnownTokens();
 
-    /** Keys and tokens have a limiter of their own: strangers from many addresses must not make it forget them. */
+    /** A separate limiter, so that anonymous requests from many addresses cannot evict keys and tokens. */
     private final RateLimiter keys = new RateLimiter(System::nanoTime);
 
     private final RateLimiter addresses = new RateLimiter(System::nanoTime);
@@ -50,8 +50,8 @@ class AccessGuard {
                     request,
                     403,
                     "loopback-only",
-                    "this wallet has no API key yet and serves its own machine alone, and nobody through a proxy:"
-                            + " make one there with POST /keys, or set rensa.wallet.access.admin-key");
+                    "this wallet has no API key yet and accepts only direct requests from its own machine: "
+                            + "create a key there with POST /keys, or set rensa.wallet.access.admin-key");
             return;
         }
         Optional<String> foreign = judge(origin, reads(request.request().method()));
@@ -66,35 +66,29 @@ class AccessGuard {
                     request,
                     429,
                     "too-many-requests",
-                    "this client asks more often than it may"
-                            + " (rensa.wallet.access.requests-per-second, …unknown-per-second): ask again in "
-                            + waitSeconds
-                            + " s");
+                    "rate limit exceeded (rensa.wallet.access.requests-per-second, …unknown-per-second): "
+                            + "try again in " + waitSeconds + " s");
             return;
         }
         request.next();
     }
 
     /**
-     * Keeps web pages from using the wallet through the browser of somebody who may. The name concerns reading too: a page
-     * that owns it would see the answers.
+     * Prevents other sites from using the wallet through a user's browser. The host check also covers reads, because a
+     * site that owns the host name could see the responses.
      */
     private Optional<String> judge(RequestOrigin origin, boolean reads) {
         if (!reads && origin.lostPortAtProxy()) {
-            return Optional.of(
-                    "the proxy before this wallet dropped the port from the Host header, so the wallet's own page"
-                            + " looks like one of another origin: let the proxy pass on the whole header (nginx:"
-                            + " proxy_set_header Host $http_host)");
+            return Optional.of("a proxy dropped the port from the Host header, so the request appears to come from "
+                    + "another origin: forward the whole header (nginx: proxy_set_header Host $http_host)");
         }
         if (!reads && origin.isOfForeignPage()) {
-            return Optional.of(
-                    "this call comes from a web page of another origin than this wallet's own: call the wallet"
-                            + " itself, without an Origin header");
+            return Optional.of("requests from web pages of another origin are not allowed: call the wallet directly, "
+                    + "without an Origin header");
         }
         if (origin.isUnderForeignName(settings.allowedHosts())) {
-            return Optional.of(
-                    "this call comes from this machine, but under a name (Host) that is not this machine's: use"
-                            + " localhost, or add the name to rensa.wallet.access.allowed-hosts");
+            return Optional.of("the Host header of this local request names an unknown host: use localhost, or add the"
+                    + " name to rensa.wallet.access.allowed-hosts");
         }
         return Optional.empty();
     }
@@ -109,7 +103,7 @@ class AccessGuard {
         if (ring.isOpen()) {
             return addresses.take("known:" + group, settings.requestsPerSecond());
         }
-        // Who brings a key that does not hold is a stranger, whatever else he brings.
+        // A request with an invalid key is anonymous, even if it has a token.
         Optional<String> token = secret.isPresent() || !settings.tokens()
                 ? Optional.empty()
                 : Credentials.token(request).map(KeySecret::hash);

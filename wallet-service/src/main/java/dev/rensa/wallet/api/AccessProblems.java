@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Problem documents for callers who are not known or may not. */
+/** Problem documents for failed authentication and authorisation. */
 class AccessProblems {
 
     private static final String CHALLENGE = "ApiKey realm=\"rensa-wallet\"";
@@ -18,7 +18,7 @@ class AccessProblems {
         return challenge(
                 "credentials-required",
                 "this call needs an API key in the header " + AccessSettings.KEY_HEADER
-                        + ", or a token where the operator takes them");
+                        + ", or a token if OIDC is enabled");
     }
 
     @ServerExceptionMapper

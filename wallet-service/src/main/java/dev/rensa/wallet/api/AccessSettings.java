@@ -3,7 +3,7 @@ package dev.rensa.wallet.api;
 import java.util.Set;
 
 /**
- * How the API guards itself.
+ * Settings for access control and rate limits.
  *
  * @param allowedHosts names beside this machine's own under which clients of this machine may call, in lower case
  * @param tokens whether OIDC tokens are taken

@@ -7,7 +7,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked and answered about keys and the log of orders. */
+/** Request and response bodies for API keys and the audit log. */
 final class AccessViews {
 
     private AccessViews() {}
@@ -72,7 +72,7 @@ final class AccessViews {
     /** All keys. */
     record KeyList(List<KeyView> keys) {}
 
-    /** Something that somebody ordered. */
+    /** An entry of the audit log. */
     record AuditView(String id, long atMillis, String actor, String action, String detail) {
         static AuditView of(AuditEntry entry) {
             return new AuditView(entry.id(), entry.atMillis(), entry.actor(), entry.action(), entry.detail());
@@ -82,7 +82,7 @@ final class AccessViews {
     /**
      * A page of the log, newest first.
      *
-     * @param next give it as {@code before} to get the page behind this one; absent on the last page
+     * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record AuditPage(List<AuditView> entries, @Nullable String next) {}

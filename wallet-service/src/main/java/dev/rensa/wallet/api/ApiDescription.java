@@ -25,8 +25,8 @@ import org.eclipse.microprofile.openapi.models.security.SecurityRequirement;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
 
 /**
- * What {@code /q/openapi} says of parameters, credentials and statuses that are the same everywhere. Resources take parameters as
- * texts, so that a wrong one can be told what is wrong with it; here stands what is in them.
+ * Adds the common parameters, credentials and statuses to {@code /q/openapi}. Resources take parameters as strings to
+ * give precise error messages, so the real types are declared here.
  */
 @OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = ApiDescription.BEFORE_THE_CONTRACT)
 public final class ApiDescription implements OASFilter {
@@ -48,36 +48,39 @@ public final class ApiDescription implements OASFilter {
 
     /** A parameter by its name, or by an operation and its name where that is another one. */
     private static final Map<String, Parameter> PARAMETERS = Map.ofEntries(
-            Map.entry("limit", parameter("Most entries of the page", integer(1, 1000))),
-            Map.entry("GET /wallets/{id}/payouts limit", parameter("Most entries of the page", integer(1, 100))),
-            Map.entry("offset", parameter("Entries to pass over", integer(0, Integer.MAX_VALUE))),
+            Map.entry("limit", parameter("Maximum number of entries per page", integer(1, 1000))),
+            Map.entry(
+                    "GET /wallets/{id}/payouts limit",
+                    parameter("Maximum number of entries per page", integer(1, 100))),
+            Map.entry("offset", parameter("Number of entries to skip", integer(0, Integer.MAX_VALUE))),
             Map.entry("from", parameter("Number of the first line, counted from 0", integer(0, Payout.MAX_LINES))),
             Map.entry("account", parameter("Index of an account", integer(0, Wallet.MAX_ACCOUNTS - 1))),
             Map.entry("index", parameter("Index of an account", integer(0, Wallet.MAX_ACCOUNTS - 1))),
-            Map.entry("before", parameter("`next` of the page before", text(1))),
+            Map.entry("before", parameter("`next` of the previous page", text(1))),
             Map.entry("after", parameter("The last id that was seen", text(1))),
             Map.entry(
                     "types",
                     parameter(
-                            "Names of those that are wanted, with commas between them",
+                            "Comma-separated event types to include",
                             text(1).pattern(types()).addExample("received.final,transfer.failed"))),
             Map.entry(
                     "GET /webhooks/{webhookId}/deliveries after",
-                    parameter("`next` of the page before", integer(0, WebhookResource.MAX_SEQUENCE))),
-            Map.entry("GET /approvals state", parameter("Only of this state", oneOf(ApprovalResource.STATES))),
+                    parameter("`next` of the previous page", integer(0, WebhookResource.MAX_SEQUENCE))),
+            Map.entry("GET /approvals state", parameter("Filter by state", oneOf(ApprovalResource.STATES))),
             Map.entry(
                     "GET /webhooks/{webhookId}/deliveries state",
-                    parameter("`waiting` without it", oneOf(WebhookResource.STATES))),
+                    parameter("Filter by state; the default is `waiting`", oneOf(WebhookResource.STATES))),
             Map.entry("address", parameter("An address of this network", text(1).pattern(ADDRESS))),
             Map.entry(
                     "name",
                     parameter(
-                            "A name for people",
+                            "A display name",
                             text(1).maxLength(Contact.MAX_NAME_LENGTH).pattern(NAME))),
             Map.entry(
                     WalletTransferResource.IDEMPOTENCY_KEY,
                     parameter(
-                            "Names the request: sent again with the same key it is answered, and not paid again",
+                            "Identifies the request. Repeating it with the same key returns the first response and "
+                                    + "does not pay again",
                             text(1).pattern("^[!-~]{1,255}$"))));
 
     /** Statuses that every operation may answer with. */
@@ -147,7 +150,7 @@ public final class ApiDescription implements OASFilter {
     private static void describeStatuses(String path, Operation operation) {
         EVERYWHERE.forEach((status, codes) -> describeStatus(operation, status, codes));
         if (path.contains("{")) {
-            describeStatus(operation, "404", "unknown-wallet, or what else the path names");
+            describeStatus(operation, "404", "unknown-wallet, or another unknown id in the path");
         }
         if (operation.getRequestBody() != null) {
             WITH_BODY.forEach((status, codes) -> describeStatus(operation, status, codes));
@@ -208,7 +211,7 @@ public final class ApiDescription implements OASFilter {
                 .type(SecurityScheme.Type.APIKEY)
                 .in(SecurityScheme.In.HEADER)
                 .name(AccessSettings.KEY_HEADER)
-                .description("A key of `POST /keys`. As long as there is none, this machine needs none");
+                .description("A key from `POST /keys`. Local requests need no key until the first one exists");
     }
 
     private static SecurityScheme token() {
@@ -216,7 +219,7 @@ public final class ApiDescription implements OASFilter {
                 .type(SecurityScheme.Type.HTTP)
                 .scheme("bearer")
                 .bearerFormat("JWT")
-                .description("A token of the operator's identity provider, where one is set up");
+                .description("A token from the configured OIDC provider");
     }
 
     private static Parameter parameter(String description, Schema schema) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of each path with their parameters and bodies, as the API's own description has them. Safe for use by several threads. */
+/** The methods, parameters and bodies of each path, read from the OpenAPI document. Thread-safe. */
 @Singleton
 class ApiPaths {
 
@@ -88,7 +88,7 @@ class ApiPaths {
             }
             return read;
         } catch (IOException e) {
-            throw new UncheckedIOException("the API's description cannot be read", e);
+            throw new UncheckedIOException("could not read the OpenAPI document", e);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Puts transfers aside that another person must approve. Safe for use by several threads. */
+/** Stores transfer requests that need approval. Thread-safe. */
 public final class ApprovalRequests {
 
     private final SpendingRules rules;
@@ -40,7 +40,7 @@ public final class ApprovalRequests {
                     422,
                     "idempotency-key-reused",
                     "this Idempotency-Key was used for another request, which made approval "
-                            + earlier.get().id() + ": use a fresh key for a new transfer");
+                            + earlier.get().id() + ": use a new key for a new transfer");
         }
         return earlier;
     }
@@ -85,7 +85,9 @@ public final class ApprovalRequests {
             throw new ApiProblem(
                     503,
                     "too-many-approvals",
-                    Approval.MAX_WAITING + " transfers of this wallet wait for approval, its limit: decide some first");
+                    Approval.MAX_WAITING
+                            + " transfers of this wallet await approval, which is the limit: approve or refuse some "
+                            + "first");
         }
         return meanwhile;
     }
@@ -103,7 +105,7 @@ public final class ApprovalRequests {
         try {
             return json.writeValueAsString(request);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a request that was read can be written", e);
+            throw new IllegalStateException("could not serialise the request", e);
         }
     }
 }

@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers that wait for somebody else than who asked for them. */
+/** Lists and decides transfers that need a second person's approval. */
 @Path("/approvals")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -38,7 +38,7 @@ public class ApprovalResource {
     static final Set<String> STATES = Set.of(Approval.WAITING, Approval.APPROVED, Approval.REFUSED);
 
     private final ApprovalStore approvals;
-    private final ApprovalRequests desk;
+    private final ApprovalRequests requests;
     private final TransferService service;
     private final AuditLog audit;
     private final Caller caller;
@@ -46,13 +46,13 @@ public class ApprovalResource {
 
     public ApprovalResource(
             ApprovalStore approvals,
-            ApprovalRequests desk,
+            ApprovalRequests requests,
             TransferService service,
             AuditLog audit,
             Caller caller,
             Clock clock) {
         this.approvals = approvals;
-        this.desk = desk;
+        this.requests = requests;
         this.service = service;
         this.audit = audit;
         this.caller = caller;
@@ -63,8 +63,8 @@ public class ApprovalResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(
-            summary = "Transfers that wait for approval or were approved and not made yet; with `state` all of that"
-                    + " state; newest first, older ones with `before`")
+            summary = "Lists approvals, newest first. Without `state`, lists those that are waiting, or "
+                    + "approved but not yet sent")
     public PolicyViews.ApprovalList list(
             @QueryParam("state") @Nullable String state,
             @QueryParam("before") @Nullable String before,
@@ -86,8 +86,8 @@ public class ApprovalResource {
     @Compressed
     @Path("{approvalId}")
     @RolesAllowed("reader")
-    @Operation(summary = "A transfer that waits, or waited, for approval")
-    @APIResponse(responseCode = "200", description = "How it stands")
+    @Operation(summary = "Returns an approval")
+    @APIResponse(responseCode = "200", description = "The approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     public PolicyViews.ApprovalView get(@PathParam("approvalId") String approvalId) {
         return view(find(approvalId));
@@ -97,10 +97,9 @@ public class ApprovalResource {
     @Path("{approvalId}/approve")
     @RolesAllowed("approver")
     @Operation(
-            summary =
-                    "Lets a transfer go. Whoever asked for it may not. If it cannot be accepted at the moment, it stays"
-                            + " approved, and approving it once more tries again")
-    @APIResponse(responseCode = "200", description = "It is under way as `transferId`")
+            summary = "Approves another person's transfer. If the transfer cannot be accepted now, it stays "
+                    + "approved; repeat this call to retry")
+    @APIResponse(responseCode = "200", description = "The approval, with the new transfer in `transferId`")
     @APIResponse(responseCode = "403", description = "same-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
@@ -112,8 +111,8 @@ public class ApprovalResource {
             @PathParam("approvalId") String approvalId,
             @Parameter(
                             description =
-                                    "true: of one that comes from a backup it is known that the former wallet did not"
-                                            + " pay it",
+                                    "Confirms that the original wallet did not pay this request, which was restored from a "
+                                            + "backup",
                             schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
                     @QueryParam("unpaid")
                     @Nullable
@@ -122,7 +121,8 @@ public class ApprovalResource {
         Approval asked = find(approvalId);
         String actor = caller.actor();
         if (actor.equals(asked.requestedBy())) {
-            throw new ApiProblem(403, "same-person", "whoever asked for a transfer does not approve it: another must");
+            throw new ApiProblem(
+                    403, "same-person", "you cannot approve your own transfer: another person must approve it");
         }
         if (asked.transferId() != null) {
             return view(asked);
@@ -132,15 +132,14 @@ public class ApprovalResource {
             throw new ApiProblem(
                     409,
                     "approval-expired",
-                    "this was asked for more than " + Approval.MAX_AGE.toDays() + " days ago: it must be asked anew");
+                    "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");
         }
         if (asked.restored() && !isUnpaid) {
             throw new ApiProblem(
                     409,
                     "approval-restored",
-                    "this comes from a backup, and the wallet that the backup is of may have approved and paid it"
-                            + " since: look at the account's transactions; then approve it with ?unpaid=true, or refuse"
-                            + " it");
+                    "this request comes from a backup, and the original wallet may have paid it since: "
+                            + "check the account's transactions, then approve it with ?unpaid=true or refuse it");
         }
         audit.order(
                 actor,
@@ -162,8 +161,8 @@ public class ApprovalResource {
     @POST
     @Path("{approvalId}/refuse")
     @RolesAllowed("approver")
-    @Operation(summary = "Refuses a transfer for ever, also an approved one that could not be made yet")
-    @APIResponse(responseCode = "200", description = "It is refused")
+    @Operation(summary = "Permanently refuses a transfer that is waiting, or approved but not yet sent")
+    @APIResponse(responseCode = "200", description = "The refused approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
     public PolicyViews.ApprovalView refuse(@PathParam("approvalId") String approvalId) {
@@ -173,8 +172,8 @@ public class ApprovalResource {
     @POST
     @Path("{approvalId}/withdraw")
     @RolesAllowed("spender")
-    @Operation(summary = "Whoever asked for a transfer takes it back before it is made")
-    @APIResponse(responseCode = "200", description = "It is refused")
+    @Operation(summary = "Withdraws the caller's own request before it becomes a transfer")
+    @APIResponse(responseCode = "200", description = "The refused approval")
     @APIResponse(responseCode = "403", description = "other-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
@@ -182,7 +181,7 @@ public class ApprovalResource {
         Approval asked = find(approvalId);
         if (!caller.actor().equals(asked.requestedBy())) {
             throw new ApiProblem(
-                    403, "other-person", "only whoever asked for a transfer withdraws it; an approver refuses it");
+                    403, "other-person", "only the requester can withdraw a transfer; an approver can refuse it");
         }
         return refuse(asked, "transfer-withdrawn");
     }
@@ -203,27 +202,27 @@ public class ApprovalResource {
 
     private static ApiProblem decided(Approval approval) {
         return new ApiProblem(
-                409, "decided", "this transfer was " + approval.state() + " by " + approval.decidedBy() + " before");
+                409, "decided", "this transfer was already " + approval.state() + " by " + approval.decidedBy());
     }
 
     private Approval find(String id) {
         return approvals
                 .find(id)
-                .orElseThrow(() -> new ApiProblem(
-                        404, "unknown-approval", "there is no approval of this id: GET /approvals lists what waits"));
+                .orElseThrow(
+                        () -> new ApiProblem(404, "unknown-approval", "no approval has this id: see GET /approvals"));
     }
 
     private PolicyViews.ApprovalView view(Approval approval) {
-        return view(approval, desk);
+        return view(approval, requests);
     }
 
-    static PolicyViews.ApprovalView view(Approval approval, ApprovalRequests desk) {
+    static PolicyViews.ApprovalView view(Approval approval, ApprovalRequests requests) {
         return new PolicyViews.ApprovalView(
                 approval.id(),
                 approval.network(),
                 approval.wallet(),
                 approval.state(),
-                desk.read(approval),
+                requests.read(approval),
                 approval.requestedBy(),
                 approval.createdAtMillis(),
                 approval.decidedBy(),

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What was ordered, apart from transfers, which have logs of their own. */
+/** The audit log of administrative actions. */
 @Path("/audit")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -32,7 +32,7 @@ public class AuditResource {
 
     @GET
     @RolesAllowed("admin")
-    @Operation(summary = "Who made and revoked keys, wallets and policies, who locked and unlocked; newest first")
+    @Operation(summary = "Lists changes to keys, wallets, policies and the vault, newest first")
     public AccessViews.AuditPage list(
             @QueryParam("before") @Nullable String before, @QueryParam("limit") @Nullable String limit) {
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);

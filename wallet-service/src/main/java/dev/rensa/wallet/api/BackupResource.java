@@ -37,7 +37,7 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
-/** A wallet as one encrypted file, and back. */
+/** Creates and restores encrypted backups. */
 @Path("/")
 @RunOnVirtualThread
 @RolesAllowed("admin")
@@ -45,12 +45,12 @@ import org.jspecify.annotations.Nullable;
 public class BackupResource {
 
     private static final String WARNING =
-            "Stop the wallet that the backup was made of, if it still runs: two wallets of the same keys spend each"
-                    + " other's nonces. What it accepted behind the backup is not known here. Transfers that were not"
-                    + " signed in the backup are held until they are found on the chain, have expired, are cancelled, or"
-                    + " POST /restore/release lets them go on. Approvals of the backup may have been decided and paid"
-                    + " since. API keys of the backup open this wallet again, also those that were revoked behind the"
-                    + " backup: revoke them here";
+            "Stop the wallet that made the backup: two wallets with the same keys use conflicting "
+                    + "nonces. Transfers accepted after the backup are unknown here. Transfers that were "
+                    + "unsigned in the backup are held until they are found on the chain, expire, are "
+                    + "cancelled, or are released with POST /restore/release. Approvals in the backup may "
+                    + "have been decided and paid since. API keys in the backup are valid again, even if they"
+                    + " were revoked after the backup: revoke them here";
 
     private final Backups backups;
     private final Restoration restoration;
@@ -97,8 +97,8 @@ public class BackupResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_OCTET_STREAM)
     @Operation(
-            summary = "Everything that this wallet is, as one encrypted file: keys, labels, address book, policies,"
-                    + " approvals, API keys, webhooks, transfers and both logs")
+            summary = "Exports all data as one encrypted file: keys, labels, address book, policies, "
+                    + "approvals, API keys, webhooks, transfers and both logs")
     @APIResponse(responseCode = "200", description = "The file; docs/operations-wallet.md describes it")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
@@ -132,11 +132,10 @@ public class BackupResource {
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Takes a backup into a wallet without wallets, all or nothing",
-            description =
-                    "The form has the fields `file` and `passphrase`. API keys and the log of orders of this wallet"
-                            + " stay beside those of the backup.")
-    @APIResponse(responseCode = "200", description = "What came in")
+            summary = "Restores a backup atomically into a service that has no wallets",
+            description = "The form has the fields `file` and `passphrase`. Existing API keys and audit entries "
+                    + "are kept in addition to those of the backup.")
+    @APIResponse(responseCode = "200", description = "A summary of the restored data")
     @APIResponse(responseCode = "403", description = "wrong-passphrase")
     @APIResponse(responseCode = "409", description = "wallet-not-empty")
     @APIResponse(responseCode = "422", description = "backup-damaged, backup-of-other-version")
@@ -176,10 +175,9 @@ public class BackupResource {
     @Path("restore/release")
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
-            summary =
-                    "Lets transfers go on that a restored backup held unsigned: only when the former wallet is stopped"
-                            + " for ever and is known not to have paid them")
-    @APIResponse(responseCode = "200", description = "How many go on, and how many stay held")
+            summary = "Releases the unsigned transfers of a restored backup. Use it only if the original "
+                    + "wallet is permanently stopped and has not paid them")
+    @APIResponse(responseCode = "200", description = "The numbers of released and of still held transfers")
     @APIResponse(responseCode = "503", description = "no-node")
     public BackupViews.ReleasedView release() {
         BlockHash network = service.network().hash();

@@ -4,7 +4,7 @@ import dev.rensa.wallet.key.Vault;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked and answered about backups. */
+/** Request and response bodies for backups. */
 final class BackupViews {
 
     private BackupViews() {}
@@ -12,7 +12,7 @@ final class BackupViews {
     /**
      * A backup to be made.
      *
-     * @param passphrase that the file is encrypted with, 8 to 1,024 characters: whoever has both has the money
+     * @param passphrase encrypts the file, 8 to 1,024 characters; anyone who has both can spend the funds
      */
     record NewBackup(
             @Schema(

@@ -26,17 +26,17 @@ class BodyLimit {
     private static final String PAYOUTS = "/payouts";
     private static final String RESTORE = "/restore";
 
-    /** Behind the framework's own limit, which it narrows. */
-    private static final int BEHIND_THE_FRAMEWORK = 1;
+    /** Runs after the framework's own limit, and lowers it. */
+    private static final int AFTER_THE_FRAMEWORK = 1;
 
     private static final int BEFORE_EVERYTHING = 1000;
     private static final String DETAIL =
-            "the body is larger than " + MAX_BYTES + " bytes, or, of a payout, " + MAX_PAYOUT_BYTES;
+            "the body is larger than " + MAX_BYTES + " bytes (" + MAX_PAYOUT_BYTES + " for a payout)";
     private static final String CODE = "body-too-large";
 
     void install(@Observes Filters filters) {
         filters.register(BodyLimit::check, BEFORE_EVERYTHING);
-        filters.register(BodyLimit::bound, BEHIND_THE_FRAMEWORK);
+        filters.register(BodyLimit::bound, AFTER_THE_FRAMEWORK);
     }
 
     static Response tooLarge() {

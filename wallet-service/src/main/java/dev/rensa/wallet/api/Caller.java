@@ -6,7 +6,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.function.BooleanSupplier;
 
-/** Who makes the present request, as the logs name it. */
+/** The identity of the current request, as the logs name it. */
 @Singleton
 public class Caller {
 
@@ -14,12 +14,15 @@ public class Caller {
     static final String TOKEN = "token:";
     static final String LOCAL = "local";
 
-    /** Where whoever was found out without a token is named: a token's subject may be any text, `key:NAME` too. */
+    /**
+     * Holds the name of a caller without a token. It is separate because a token's subject can be any text, even
+     * `key:NAME`.
+     */
     static final String ATTRIBUTE = "rensa.caller";
 
     private static final int MAX_LENGTH = 300;
 
-    /** Tells whether whoever was found out without a token may still call. */
+    /** Holds a check of whether a caller without a token is still authorised. */
     static final String STANDING = "rensa.standing";
 
     /** Where the framework notes when a token expires, in seconds since 1970. */
@@ -36,8 +39,8 @@ public class Caller {
     /**
      * Who listens for longer than a call takes.
      *
-     * @param stillHolds whether he may still: a key until it is revoked, a token until it expires, this machine until there is a
-     *     key
+     * @param stillHolds whether the caller is still authorised: a key until it is revoked, a token until it expires, a
+     *     local caller until the first key exists
      */
     record Standing(String name, BooleanSupplier stillHolds) {
         boolean holds() {
@@ -45,7 +48,7 @@ public class Caller {
         }
     }
 
-    /** The caller as he stands now and later. */
+    /** The caller, with a check that can be repeated later. */
     Standing standing() {
         BooleanSupplier known = identity.getIdentity().getAttribute(STANDING);
         Long expiry = identity.getIdentity().getAttribute(EXPIRY);

@@ -47,7 +47,7 @@ public class ContactResource {
     @GET
     @Compressed
     @RolesAllowed("reader")
-    @Operation(summary = "The address book by name")
+    @Operation(summary = "Lists contacts, sorted by name")
     public KeyViews.ContactList list() {
         return new KeyViews.ContactList(contacts.list().stream().map(this::view).toList());
     }
@@ -56,7 +56,7 @@ public class ContactResource {
     @Path("{name}")
     @Consumes(MediaType.APPLICATION_JSON)
     @RolesAllowed("spender")
-    @Operation(summary = "Writes an entry of the address book, in place of a former one of the same name")
+    @Operation(summary = "Creates or replaces a contact")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts")
     public KeyViews.ContactView put(@PathParam("name") String name, KeyViews.@Nullable NewContact body) {
@@ -79,7 +79,9 @@ public class ContactResource {
                 () -> contacts.put(contact));
         if (!written) {
             throw new ApiProblem(
-                    409, "too-many-contacts", "the address book has " + Contact.MAX_CONTACTS + " entries, its limit");
+                    409,
+                    "too-many-contacts",
+                    "the address book has reached its limit of " + Contact.MAX_CONTACTS + " entries");
         }
         return view(contact);
     }
@@ -88,11 +90,11 @@ public class ContactResource {
     @Path("{name}")
     @RolesAllowed("spender")
     @Operation(summary = "Removes an entry of the address book")
-    @APIResponse(responseCode = "204", description = "It is gone")
+    @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
     public Response remove(@PathParam("name") String name) {
         if (!audit.order(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
-            throw new ApiProblem(404, "unknown-contact", "the address book has no entry of this name");
+            throw new ApiProblem(404, "unknown-contact", "no contact has this name");
         }
         return Response.noContent().build();
     }

@@ -4,7 +4,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
-/** What a request brings to prove who makes it. */
+/** Reads the API key or token of a request. */
 final class Credentials {
 
     private static final String BEARER = "bearer ";

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the log of all transfers, as the ids of events name it: {@code EPOCH-SEQUENCE}. A wallet that was restored from a
- * backup uses numbers again that its former self gave to other steps, so it has another epoch.
+ * A position in the event log, written as {@code EPOCH-SEQUENCE}. A restored wallet reuses sequence numbers, so it gets
+ * a new epoch.
  *
  * @param epoch null where only the number is given
  * @param sequence the last number that was seen

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is told of transfers and received payments while they go on. */
+/** Bodies of events about transfers and received payments. */
 final class EventViews {
 
     /** A {@link GapView} as JSON. */
@@ -16,9 +16,7 @@ final class EventViews {
     @Schema(maxProperties = 0)
     record GapView() {}
 
-    /**
-     * What both kinds of step are told with: {@code type} says which it is and to what state it came.
-     */
+    /** An event of either kind. {@code type} names the kind and the new state. */
     sealed interface Told permits StepView, ReceivedStepView {
         String type();
 
@@ -26,8 +24,8 @@ final class EventViews {
     }
 
     /**
-     * A step of a received payment, the same whenever it is told. How it stands now,
-     * {@code GET /wallets/{walletId}/received/{id}} tells.
+     * An immutable event of a received payment. {@code GET /wallets/{walletId}/received/{id}} returns the current
+     * state.
      *
      * @param sequence its place among all steps
      * @param type {@code received.mined}, {@code received.final} or {@code received.orphaned}
@@ -60,7 +58,7 @@ final class EventViews {
             implements Told {}
 
     /**
-     * A step of a transfer, the same whenever it is told. What else became of the transfer, {@code GET /transfers/{id}} tells.
+     * An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state.
      *
      * @param sequence its place among all steps
      * @param type {@code transfer.} and the state that it came to

@@ -28,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of transfers and received payments, as they are taken. */
+/** The stream of events about transfers and received payments. */
 @Path("/events")
 @Tag(name = "events")
 public class EventsResource {
@@ -53,16 +53,14 @@ public class EventsResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @ResponseHeader(name = "X-Accel-Buffering", value = "no")
     @Operation(
-            summary = "The steps of transfers and received payments as server-sent events, none left out",
-            description =
-                    "Each event `transfer` is a step as it stands in the audit log, each event `received` a step of a"
-                            + " received payment; its id ends with its `sequence`. `types` names those that are wanted:"
-                            + " `transfer`, `received`, or one such as `received.final`. Whoever comes back with the last"
-                            + " id in the header `Last-Event-ID`, or in `after`, gets everything behind it, from every"
-                            + " replica; 0 is the beginning. An event `gap` says that the id is not one of this wallet's,"
-                            + " or that the wallet was restored from a backup meanwhile, and that the stream begins now."
-                            + " Comments keep a silent stream open and tell the id up to which nothing else is wanted. The"
-                            + " stream ends when the key is revoked or the token expires with which it was opened.")
+            summary = "Streams all changes of transfers and received payments as server-sent events",
+            description = "An event `transfer` is an entry of a transfer's audit log. An event `received` is a "
+                    + "change of a received payment. The id of an event ends with its `sequence`. `types` "
+                    + "filters events: `transfer`, `received`, or a single type such as `received.final`. To "
+                    + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
+                    + " is the beginning. An event `gap` means that the id is unknown or that a backup was "
+                    + "restored, and that the stream starts from now. Comments keep an idle stream open and "
+                    + "carry the current id. The stream ends when its key is revoked or its token expires.")
     @APIResponse(
             responseCode = "200",
             description = "Events `transfer`, `received` and `gap`",
@@ -102,7 +100,7 @@ public class EventsResource {
         for (String name : text.split(",", -1)) {
             Set<NoticeType> named = NoticeType.named(name.strip());
             if (named.isEmpty()) {
-                throw ApiProblem.malformed("`types` holds `transfer`, `received`, or names out of these: "
+                throw ApiProblem.malformed("`types` must contain only `transfer`, `received`, or these names: "
                         + String.join(
                                 ", ",
                                 Arrays.stream(NoticeType.values())

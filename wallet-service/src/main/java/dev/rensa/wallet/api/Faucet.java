@@ -13,7 +13,7 @@ import dev.rensa.wallet.policy.Quota;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The wallet of the development network's well-known funds, for everybody who asks. Safe for use by several threads. */
+/** The wallet with the development network's public funds, and its quotas. Thread-safe. */
 public final class Faucet {
 
     private final Wallets wallets;
@@ -46,15 +46,15 @@ public final class Faucet {
             throw new ApiProblem(
                     400,
                     "faucet-limit",
-                    "one request gets at most " + maximum + " (rensa.wallet.faucet.max-amount), this asks for "
-                            + amount);
+                    "the limit per request is " + maximum + " (rensa.wallet.faucet.max-amount), but " + amount
+                            + " was requested");
         }
         if (!clients.take(client, 1)) {
             throw new ApiProblem(
                     429,
                     "faucet-client-limit",
-                    "this client asked " + clients.limit()
-                            + " times within the hour (rensa.wallet.faucet.client-per-hour): ask again later");
+                    "this client has reached the limit of " + clients.limit()
+                            + " requests per hour (rensa.wallet.faucet.client-per-hour): try again later");
         }
         if (!recipients.take(recipient.toHex(), amount.mon())) {
             clients.giveBack(client, 1);

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Coins for nothing, on the development network alone. */
+/** Hands out test coins on the development network. */
 @Path("/faucet")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -61,8 +61,8 @@ public class FaucetResource {
                 .orElseThrow(() -> new ApiProblem(
                         404,
                         "faucet-off",
-                        "there is no faucet here: it serves the development network alone, with"
-                                + " rensa.wallet.faucet.enabled=true"));
+                        "the faucet is available only on the development network, with "
+                                + "rensa.wallet.faucet.enabled=true"));
         var recipient = RequestReader.address(
                 request.address(), "address", service.network().addressPrefix());
         Amount amount = RequestReader.amount(request.amount(), request.coins());

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Tells who makes a request by its API key. As long as there is no key at all, this machine may do everything. */
+/** Authenticates requests by API key. Local requests have full access until the first key exists. */
 @Singleton
 class KeyMechanism implements HttpAuthenticationMechanism {
 
@@ -46,8 +46,7 @@ class KeyMechanism implements HttpAuthenticationMechanism {
             }
             return ring.isOpen() && isOfThisMachine(request)
                     ? Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen))
-                    : Uni.createFrom()
-                            .failure(new AuthenticationFailedException("the API key is not one of this wallet's"));
+                    : Uni.createFrom().failure(new AuthenticationFailedException("unknown API key"));
         }
         if (ring.isOpen() && isOfThisMachine(request)) {
             return Uni.createFrom().item(identity(Caller.LOCAL, Role.ADMIN, ring::isOpen));

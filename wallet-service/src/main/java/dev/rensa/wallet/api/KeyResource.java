@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** API keys: an administrator makes, lists and revokes them. */
+/** Creates, lists and revokes API keys. */
 @Path("/keys")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -39,7 +39,9 @@ public class KeyResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Makes an API key; its secret is shown this once. From the first key on every call needs one")
+    @Operation(
+            summary =
+                    "Creates an API key and returns its secret once. After the first key, every call needs " + "a key")
     @APIResponse(
             responseCode = "201",
             description = "The key with its secret",
@@ -58,7 +60,7 @@ public class KeyResource {
     }
 
     @GET
-    @Operation(summary = "Lists API keys without their secrets, oldest first, the revoked ones too")
+    @Operation(summary = "Lists active and revoked API keys without their secrets, oldest first")
     public AccessViews.KeyList list() {
         return new AccessViews.KeyList(ring.list().stream()
                 .map(key -> AccessViews.KeyView.of(key, null))
@@ -67,13 +69,13 @@ public class KeyResource {
 
     @DELETE
     @Path("{keyId}")
-    @Operation(summary = "Revokes an API key for ever")
-    @APIResponse(responseCode = "204", description = "It opens nothing any more")
+    @Operation(summary = "Permanently revokes an API key")
+    @APIResponse(responseCode = "204", description = "The key was revoked")
     @APIResponse(responseCode = "404", description = "unknown-key")
     @APIResponse(responseCode = "409", description = "last-admin-key")
     public Response revoke(@PathParam("keyId") String keyId) {
         if (!ring.revoke(keyId, caller.actor())) {
-            throw new ApiProblem(404, "unknown-key", "there is no active key of this id: GET /keys lists them");
+            throw new ApiProblem(404, "unknown-key", "there is no active key with this id: GET /keys lists them");
         }
         return Response.noContent().build();
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked and answered about the vault, names and the address book. */
+/** Request and response bodies for the vault, names and the address book. */
 final class KeyViews {
 
     private KeyViews() {}
@@ -16,7 +16,7 @@ final class KeyViews {
     /**
      * The vault's state.
      *
-     * @param locked whether transfers wait for somebody who unlocks
+     * @param locked whether the vault must be unlocked before transfers are signed
      * @param wantsPassphrase whether a passphrase, and not a file, opens it
      * @param lockAtMillis when it locks by itself
      */
@@ -47,7 +47,7 @@ final class KeyViews {
     /**
      * A change of passphrase.
      *
-     * @param former the present one; left out where the service's configuration holds the secret
+     * @param former the current one; left out where the service's configuration holds the secret
      * @param passphrase the new one, 8 to 1,024 characters
      */
     record NewPassphrase(

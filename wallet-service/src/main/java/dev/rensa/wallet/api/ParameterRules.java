@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses requests of which one part would silently count and another not: a parameter that is given twice or without a value,
- * and a second Idempotency-Key. Tells the methods of a path to those who ask with OPTIONS.
+ * Rejects ambiguous requests: repeated or empty parameters, and a second Idempotency-Key. Also answers OPTIONS
+ * requests.
  */
 @Singleton
 class ParameterRules {
 
-    /** Behind the limits of requests, before anything is read. */
+    /** Runs after the request limits and before the body is read. */
     private static final int BEFORE_READING = 890;
 
     private final ApiPaths paths;

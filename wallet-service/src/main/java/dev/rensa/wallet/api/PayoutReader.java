@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads payouts, and says of every wrong line what is wrong with it. */
+/** Parses payouts and reports the error of each invalid line. */
 final class PayoutReader {
 
     /** Wrong lines that an answer names; the rest are counted. */

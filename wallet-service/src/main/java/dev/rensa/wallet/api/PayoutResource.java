@@ -87,7 +87,8 @@ public class PayoutResource {
                         || RequestReader.isGiven(line.account())
                         || RequestReader.isGiven(line.validUntil()))) {
             throw ApiProblem.malformed(
-                    "each line is an object with recipient, amount or coins, and memo, fee or urgency if you like");
+                    "each line must be an object with recipient, amount or coins, and optionally memo, fee "
+                            + "or urgency");
         }
         return accept(
                 service.wallet(id),
@@ -100,10 +101,9 @@ public class PayoutResource {
     @RolesAllowed("spender")
     @Consumes(CSV)
     @Operation(
-            summary = "The same from comma-separated text",
-            description =
-                    "The first line names the columns: recipient, amount (in mon) or coins, and memo and fee if you"
-                            + " like.")
+            summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
+            description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
+                    + "optionally memo and fee.")
     @APIResponse(
             responseCode = "202",
             description = "The payout",
@@ -126,7 +126,7 @@ public class PayoutResource {
     @GET
     @Compressed
     @RolesAllowed("reader")
-    @Operation(summary = "A wallet's payouts on the present network, newest first")
+    @Operation(summary = "Lists a wallet's payouts on the current network, newest first")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public Views.PayoutList list(
@@ -146,7 +146,7 @@ public class PayoutResource {
     @Compressed
     @RolesAllowed("reader")
     @Path("{payoutId}")
-    @Operation(summary = "How a payout stands, with a page of its lines")
+    @Operation(summary = "Returns a payout with a page of its lines")
     @APIResponse(responseCode = "200", description = "The payout and its transfers, in the order of its lines")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payout")
     public Views.PayoutPage get(
@@ -157,7 +157,7 @@ public class PayoutResource {
         Wallet wallet = service.wallet(id);
         Payout payout = store.find(new TransferId(payoutId))
                 .filter(found -> found.wallet().equals(wallet.id()))
-                .orElseThrow(() -> new ApiProblem(404, "unknown-payout", "this wallet has no payout of this id"));
+                .orElseThrow(() -> new ApiProblem(404, "unknown-payout", "this wallet has no payout with this id"));
         int first = RequestReader.parameter(from, "from", 0, 0, Payout.MAX_LINES);
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
         List<Transfer> lines = store.lines(payout.id(), first, size);

@@ -16,16 +16,16 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses texts with the character U+0000, in paths, queries and bodies: PostgreSQL keeps none, and what one database takes
- * the other must take too.
+ * Rejects U+0000 in paths, queries and bodies. PostgreSQL cannot store it, and both databases must accept the same
+ * data.
  */
 @Singleton
 class PlainText {
 
     /** What is wrong with such a text. */
-    static final String FORBIDDEN = "holds the character U+0000, which no text here may have";
+    static final String FORBIDDEN = "must not contain the character U+0000";
 
-    /** Behind the limits of requests, before anything is read. */
+    /** Runs after the request limits and before the body is read. */
     private static final int BEFORE_READING = 900;
 
     void install(@Observes Filters filters) {

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What a wallet may spend. */
+/** Reads and sets a wallet's spending policy. */
 @Path("/wallets/{id}/policy")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -46,7 +46,7 @@ public class PolicyResource {
 
     @GET
     @RolesAllowed("reader")
-    @Operation(summary = "The policy of a wallet")
+    @Operation(summary = "Returns the policy of a wallet")
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public PolicyViews.PolicyView get(@PathParam("id") String id) {
@@ -56,7 +56,7 @@ public class PolicyResource {
     @PUT
     @RolesAllowed("admin")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Sets the policy of a wallet in place of the former one; it holds for whatever is asked next")
+    @Operation(summary = "Replaces the policy of a wallet; it applies to all later requests")
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "permits-everybody")
@@ -80,7 +80,7 @@ public class PolicyResource {
         return view(policy);
     }
 
-    /** A list without its last recipient means nobody to whoever shortened it, and anybody to the wallet. */
+    /** A user who removes the last recipient may mean nobody, but an empty list allows everybody. */
     private void requireNoOpening(Wallet wallet, @Nullable List<String> recipients) {
         if (recipients != null
                 && recipients.isEmpty()

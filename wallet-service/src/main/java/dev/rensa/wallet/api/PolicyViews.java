@@ -6,7 +6,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked and answered about policies and approvals. */
+/** Request and response bodies for policies and approvals. */
 final class PolicyViews {
 
     private PolicyViews() {}
@@ -16,9 +16,9 @@ final class PolicyViews {
      *
      * @param maxTransfer most of one transfer
      * @param maxDay most within any 24 hours
-     * @param approvalAbove a transfer of more waits for somebody else's approval
-     * @param recipients addresses that may be paid, at most 1,000; anybody when left out. An empty list means the same, and is
-     *     refused where it would remove the last recipient
+     * @param approvalAbove larger transfers need another person's approval
+     * @param recipients addresses that may be paid, at most 1,000; anybody when left out. An empty list means the same,
+     *     and is refused where it would remove the last recipient
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PolicyView(
@@ -35,7 +35,7 @@ final class PolicyViews {
             List<String> recipients) {}
 
     /**
-     * A transfer that waits, or waited, for somebody else's approval.
+     * A request for another person's approval of a transfer.
      *
      * @param network block 0 of the network that it is to be paid on, in hexadecimal
      * @param state {@code awaiting-approval}, {@code approved} or {@code refused}

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what the wallet knows into what it answers. */
+/** Converts domain objects to response bodies. */
 public final class Presenter {
 
     private final Nodes nodes;
@@ -33,7 +33,7 @@ public final class Presenter {
      * Makes a presenter.
      *
      * @param followedHeight height up to which transfers' states tell the chain
-     * @param fallbackPrefix prefix of addresses until a node has told the network's
+     * @param fallbackPrefix prefix of addresses until a node has reported the network's
      */
     public Presenter(Nodes nodes, String fallbackPrefix, LongSupplier followedHeight) {
         this.nodes = nodes;
@@ -136,7 +136,7 @@ public final class Presenter {
                 history == null ? null : history.stream().map(Presenter::event).toList());
     }
 
-    /** As it stood when it was accepted: what the same request is answered for ever. */
+    /** The transfer as it was accepted. A repeated request always gets this response. */
     Views.TransferView accepted(Transfer transfer) {
         return view(transfer.asRequested(), TransferState.REQUESTED, null);
     }

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Every error as RFC 9457 writes it. */
+/** Maps every error to a problem document (RFC 9457). */
 class ProblemMappers {
 
     private static final System.Logger LOG = System.getLogger(ProblemMappers.class.getName());
@@ -104,7 +104,7 @@ class ProblemMappers {
 
     @ServerExceptionMapper
     Response storage(StoreException e) {
-        LOG.log(System.Logger.Level.ERROR, "a request failed in the storage", e);
+        LOG.log(System.Logger.Level.ERROR, "a request failed because of a storage error", e);
         return answer(
                 500,
                 "storage-failure",
@@ -141,7 +141,7 @@ class ProblemMappers {
 
     @ServerExceptionMapper
     Response vault(VaultException e) {
-        LOG.log(System.Logger.Level.ERROR, "a request failed at the vault", e);
+        LOG.log(System.Logger.Level.ERROR, "a request failed because of a vault error", e);
         return answer(500, "vault-failure", sentence(e));
     }
 
@@ -164,7 +164,7 @@ class ProblemMappers {
         return switch (status) {
             case 404 -> notFound(request);
             case 405 -> notAllowed(request);
-            case 406 -> answer(406, "not-acceptable", "answers are application/json");
+            case 406 -> answer(406, "not-acceptable", "responses are application/json");
             case 413 -> BodyLimit.tooLarge();
             case 415 -> unsupported(request);
             default ->
@@ -175,7 +175,7 @@ class ProblemMappers {
     /** The framework says so of some paths whose method is the only thing wrong. */
     private Response notFound(ContainerRequestContext request) {
         return paths.at(request.getUriInfo().getPath()).isEmpty()
-                ? answer(404, "not-found", "there is nothing at this path: /q/openapi names all there is")
+                ? answer(404, "not-found", "this path does not exist: see /q/openapi")
                 : notAllowed(request);
     }
 
@@ -184,7 +184,7 @@ class ProblemMappers {
         return Response.fromResponse(answer(
                         405,
                         "method-not-allowed",
-                        "this path does not know the method " + request.getMethod() + ", it knows " + allowed))
+                        "this path does not support the method " + request.getMethod() + "; it supports " + allowed))
                 .header(HttpHeaders.ALLOW, allowed)
                 .build();
     }
@@ -204,10 +204,10 @@ class ProblemMappers {
     @ServerExceptionMapper
     Response anything(Exception e) {
         if (isOfTheFormParser(e)) {
-            return answer(400, ApiProblem.MALFORMED, "the body is no form (multipart/form-data), or ends too early");
+            return answer(400, ApiProblem.MALFORMED, "the body is not valid multipart/form-data, or is truncated");
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed unexpectedly", e);
-        return answer(500, "internal-error", "the wallet failed at this request; its log says more");
+        return answer(500, "internal-error", "internal error; see the wallet's log");
     }
 
     /** The framework has no public type for a malformed form. What a disk throws is not the caller's fault. */
@@ -231,7 +231,7 @@ class ProblemMappers {
     private static String describe(JsonProcessingException e) {
         String field = e instanceof MismatchedInputException mismatch ? path(mismatch.getPath()) : "";
         if (e instanceof UnrecognizedPropertyException unknown) {
-            return "the field `" + unknown.getPropertyName() + "` is unknown here; known are "
+            return "the field `" + unknown.getPropertyName() + "` is unknown here; valid fields are "
                     + unknown.getKnownPropertyIds();
         }
         if (e instanceof StreamReadException) {

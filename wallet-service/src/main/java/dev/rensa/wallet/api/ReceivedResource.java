@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What a wallet's accounts were paid. */
+/** The received payments of a wallet. */
 @Path("/wallets/{id}/received")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -46,10 +46,10 @@ public class ReceivedResource {
     @GET
     @Compressed
     @Operation(
-            summary = "What a wallet was paid on the present network, highest block first",
-            description = "Payments and mining rewards of the blocks that were connected since the wallet knows the"
-                    + " account, with `account` those of this one alone. What an account pays to itself is left out. A"
-                    + " reorganisation makes a payment `orphaned`, and `mined` again when another block brings it.")
+            summary = "Lists a wallet's received payments on the current network, highest block first",
+            description = "Lists payments and mining rewards since the account was added. `account` selects one "
+                    + "account. Self-payments are omitted. If its block is abandoned, a payment is undone and"
+                    + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-payment")
     public ReceivedViews.ReceivedPage list(
@@ -71,8 +71,8 @@ public class ReceivedResource {
     @GET
     @Compressed
     @Path("{paymentId}")
-    @Operation(summary = "A received payment by its transaction's id, or a reward by its block's hash")
-    @APIResponse(responseCode = "200", description = "The payment as it stands now")
+    @Operation(summary = "Returns a received payment by transaction id, or a reward by block hash")
+    @APIResponse(responseCode = "200", description = "The payment")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payment")
     public ReceivedViews.ReceivedView get(@PathParam("id") String id, @PathParam("paymentId") String paymentId) {
         Wallet wallet = service.wallet(id);
@@ -89,13 +89,14 @@ public class ReceivedResource {
 
     private static Account account(Wallet wallet, String index) {
         return wallet.account(RequestReader.parameter(index, "account", 0, 0, Wallet.MAX_ACCOUNTS))
-                .orElseThrow(() -> new ApiProblem(404, "unknown-account", "this wallet has no account of this index"));
+                .orElseThrow(
+                        () -> new ApiProblem(404, "unknown-account", "this wallet has no account with this index"));
     }
 
     private static ApiProblem unknown() {
         return new ApiProblem(
                 404,
                 "unknown-payment",
-                "this wallet received no payment of this id: GET /wallets/{id}/received lists those it did");
+                "this wallet has received no payment with this id: see GET /wallets/{id}/received");
     }
 }

@@ -5,23 +5,23 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is answered about received payments. Amounts are integers of mon, {@code coins} the same as decimal text. */
+/** Response bodies for received payments. Amounts are integers of mon, {@code coins} the same as decimal text. */
 final class ReceivedViews {
 
     private ReceivedViews() {}
 
     /**
-     * Something that an account was paid.
+     * A payment or mining reward to an account.
      *
      * @param id the transaction's id; of a reward its block's hash
      * @param kind {@code payment}, or {@code reward} for subsidy and fees of a block that the account mined
      * @param sender absent for a reward
      * @param memo what the sender wrote
-     * @param state {@code mined}, {@code final}, or {@code orphaned} once its block left the chain: then it is not paid,
-     *     unless another block brings it
-     * @param formerChain whether it was paid on a chain that is gone because the network began anew
+     * @param state {@code mined}, {@code final}, or {@code orphaned} if the payment was undone because its block was
+     *     abandoned
+     * @param formerChain whether it was paid on a chain that is gone because the network was reset
      * @param position of the transaction in its block; absent for a reward
-     * @param confirmations blocks from the one that holds it to the tip, itself included; absent when orphaned
+     * @param confirmations blocks from its block to the tip, inclusive; absent if the payment was undone
      * @param atMillis the block's own time
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -73,7 +73,7 @@ final class ReceivedViews {
     /**
      * A page, highest block first.
      *
-     * @param next give it as {@code before} to get the page behind this one; absent on the last page
+     * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ReceivedPage(

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads fields, and says of a wrong one what is wrong with it. */
+/** Parses and validates the fields of requests. */
 final class RequestReader {
 
     private static final int MAX_KEY_LENGTH = 255;
@@ -41,7 +41,7 @@ final class RequestReader {
     }
 
     /**
-     * What is to be paid.
+     * The content of a payment.
      *
      * @param advice the fee by urgency and size of the transaction in bytes
      * @param lastHeight last height at which it may be mined, when the request does not tell
@@ -128,7 +128,7 @@ final class RequestReader {
     static int index(@Nullable JsonNode node) {
         long value = node == null || node.isNull() ? 0 : integer(node, "account", 0);
         if (value > Integer.MAX_VALUE) {
-            throw ApiProblem.malformed("the field `account` is the index of an account of this wallet");
+            throw ApiProblem.malformed("the field `account` must be the index of an account of this wallet");
         }
         return (int) value;
     }
@@ -141,7 +141,7 @@ final class RequestReader {
         boolean visible = key.chars().allMatch(character -> character > ' ' && character < 0x7f);
         if (key.isEmpty() || key.length() > MAX_KEY_LENGTH || !visible) {
             throw ApiProblem.malformed(
-                    "an Idempotency-Key has 1 to " + MAX_KEY_LENGTH + " visible ASCII characters without spaces");
+                    "an Idempotency-Key must have 1 to " + MAX_KEY_LENGTH + " visible ASCII characters without spaces");
         }
         return key;
     }
@@ -150,8 +150,8 @@ final class RequestReader {
     static String label(@Nullable String label, String field, int most) {
         String text = label == null ? "" : label.strip();
         if (text.isEmpty() || text.length() > most || text.chars().anyMatch(Character::isISOControl)) {
-            throw ApiProblem.malformed("the field `" + field + "` is a name for people, in 1 to " + most
-                    + " characters, none of them a control character");
+            throw ApiProblem.malformed(
+                    "the field `" + field + "` must have 1 to " + most + " characters and no control characters");
         }
         return text;
     }
@@ -221,7 +221,7 @@ final class RequestReader {
     private static void requireSum(Amount amount, Amount fee) {
         if (amount.mon() > Long.MAX_VALUE - fee.mon()) {
             throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount and fee together are beyond 2^63 - 1 mon");
+                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount plus fee exceeds 2^63 - 1 mon");
         }
     }
 
@@ -241,7 +241,7 @@ final class RequestReader {
         }
         if (!node.canConvertToLong()) {
             throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "the field `" + field + "` is beyond 2^63 - 1");
+                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "the field `" + field + "` exceeds 2^63 - 1");
         }
         if (node.longValue() < least) {
             throw new ApiProblem(
@@ -263,7 +263,7 @@ final class RequestReader {
             throw new ApiProblem(
                     400,
                     RejectionReason.AMOUNT_OUT_OF_RANGE.code(),
-                    "`coins` has more than " + Amount.COIN_DECIMALS + " decimals or is beyond 2^63 - 1 mon");
+                    "`coins` has more than " + Amount.COIN_DECIMALS + " decimals or exceeds 2^63 - 1 mon");
         }
     }
 }

@@ -8,7 +8,7 @@ import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 
-/** What {@code /q/openapi} says of texts in requests, and of fields that exclude or need each other. */
+/** Adds text constraints and dependencies between fields to {@code /q/openapi}. */
 final class RequestRules {
 
     /** No text has the character U+0000. */

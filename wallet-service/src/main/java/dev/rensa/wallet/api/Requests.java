@@ -10,7 +10,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Bodies of requests. Numbers arrive as they were written, so that a wrong one can be told what is wrong with it. */
+/** Request bodies. Numbers are kept as written, so that error messages can be precise. */
 final class Requests {
 
     private Requests() {}
@@ -32,7 +32,7 @@ final class Requests {
      * @param label for people, 1 to 100 characters
      * @param mnemonic BIP-39 words to import; fresh ones are made without
      * @param words how many fresh words, 12 or 24; 12 when left out
-     * @param passphrase BIP-39's optional one, at most 256 characters: whoever restores the wallet needs it too
+     * @param passphrase optional BIP-39 passphrase of up to 256 characters; it is needed to restore the wallet
      * @param addresses 1 to 1,000 addresses to watch, instead of all that
      */
     record NewWallet(

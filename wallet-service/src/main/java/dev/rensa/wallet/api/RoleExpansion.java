@@ -9,7 +9,7 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** A role in a token brings those that it includes, as a key's does. */
+/** Adds the roles that a token's role includes. */
 @Singleton
 class RoleExpansion implements SecurityIdentityAugmentor {
 

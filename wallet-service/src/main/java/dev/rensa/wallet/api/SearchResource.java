@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The search through older blocks for what they paid to accounts that came later. */
+/** The search through older blocks for payments to newly added accounts. */
 @Path("/received/search")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -33,7 +33,7 @@ public class SearchResource {
 
     @GET
     @RolesAllowed("reader")
-    @Operation(summary = "How far the search through older blocks came")
+    @Operation(summary = "Returns the progress of the search through older blocks")
     public ReceivedViews.SearchView get() {
         return view(service.network().hash());
     }
@@ -41,12 +41,10 @@ public class SearchResource {
     @POST
     @RolesAllowed("admin")
     @Operation(
-            summary =
-                    "Looks through all older blocks for what they paid to accounts of this wallet, anew if that is under"
-                            + " way",
-            description =
-                    "Begins by itself when a mnemonic or addresses come in. Needed for a further account of an"
-                            + " imported mnemonic that was used elsewhere. What is found and final is listed, and told to nobody.")
+            summary = "Starts or restarts a search through all older blocks for received payments",
+            description = "The search starts automatically after a mnemonic or addresses are imported. Start it "
+                    + "after adding an account that was used elsewhere. Final payments that it finds are "
+                    + "listed but cause no events.")
     @APIResponse(
             responseCode = "202",
             description = "It begins",

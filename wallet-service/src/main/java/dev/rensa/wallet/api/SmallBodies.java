@@ -10,21 +10,20 @@ import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.MediaType;
 
 /**
- * Reads small JSON bodies before a request gets its thread. Nearly all of them come with their headers; a thread that finds
- * the body not handed over yet would wait and be woken again, which takes longer than accepting a transfer. Larger bodies
- * are read by whoever takes them, once it is known who calls.
+ * Reads small JSON bodies before a request gets its thread. Otherwise the thread would wait for the body, which takes
+ * longer than accepting a transfer. Resources read larger bodies after authentication.
  */
 @Singleton
 class SmallBodies {
 
-    /** Largest body in bytes that is read here, for strangers too: a transfer with the longest memo takes half of it. */
+    /** Largest body in bytes that is read before authentication. A transfer with the longest memo needs half of it. */
     static final int MAX_BYTES = 4096;
 
     /** Longest wait for its end, as long as the framework waits for other bodies. */
     private static final long MAX_WAIT_MILLIS = 60_000;
 
-    /** Behind the limits on bodies and on callers. */
-    private static final int BEHIND_THE_LIMITS = 0;
+    /** Runs after the body limit and the rate limit. */
+    private static final int AFTER_THE_LIMITS = 0;
 
     /** Digits of a length that is looked at. */
     private static final int MAX_DIGITS = 4;
@@ -32,7 +31,7 @@ class SmallBodies {
     private final BodyHandler reader = BodyHandler.create(false).setBodyLimit(MAX_BYTES);
 
     void install(@Observes Filters filters) {
-        filters.register(this::read, BEHIND_THE_LIMITS);
+        filters.register(this::read, AFTER_THE_LIMITS);
     }
 
     private void read(RoutingContext request) {
@@ -63,7 +62,7 @@ class SmallBodies {
                 && !message.headers().contains(HttpHeaders.EXPECT);
     }
 
-    /** Of an empty body nothing comes: who waits for it behind a reader that has read nothing waits for ever. */
+    /** An empty body produces no data, so a later reader would wait forever. */
     private static boolean isSmall(int length) {
         return length > 0 && length <= MAX_BYTES;
     }

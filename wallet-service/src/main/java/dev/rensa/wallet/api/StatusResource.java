@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class StatusResource {
 
     private final Nodes nodes;
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final Faucet faucet;
     private final Presenter presenter;
     private final Tracker.Settings settings;
@@ -33,7 +33,7 @@ public class StatusResource {
 
     public StatusResource(
             Nodes nodes,
-            TransferWriter desk,
+            TransferWriter writer,
             Faucet faucet,
             Presenter presenter,
             Tracker.Settings settings,
@@ -41,7 +41,7 @@ public class StatusResource {
             Caller caller,
             Clock clock) {
         this.nodes = nodes;
-        this.desk = desk;
+        this.writer = writer;
         this.faucet = faucet;
         this.presenter = presenter;
         this.settings = settings;
@@ -53,13 +53,13 @@ public class StatusResource {
     @GET
     @Compressed
     @RolesAllowed("reader")
-    @Operation(summary = "The network, the nodes with their health, and how many transfers are under way")
+    @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
     public Views.StatusView status() {
         return new Views.StatusView(
                 nodes.network().isPresent() && !nodes.usable().isEmpty(),
                 nodes.network().map(presenter::network).orElse(null),
                 nodes.health().stream().map(presenter::node).toList(),
-                desk.openCount(),
+                writer.openCount(),
                 presenter.followedHeight(),
                 nodes.network()
                         .map(network -> network.confirmations(settings.confirmations()))

@@ -11,7 +11,7 @@ import io.quarkus.jackson.ObjectMapperCustomizer;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** A misspelt field is an error, never a field left out: here it could be somebody's fee. */
+/** Rejects unknown fields, so that a misspelt fee is never ignored. */
 @Singleton
 class StrictJson implements ObjectMapperCustomizer {
 

@@ -9,7 +9,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.util.Map;
 
-/** Notes in a request that its token was checked and holds. Only tokens are checked by the framework, keys are not. */
+/** Marks a request whose token was verified. The framework verifies only tokens, not API keys. */
 @Singleton
 class TokenCheck implements SecurityIdentityAugmentor {
 

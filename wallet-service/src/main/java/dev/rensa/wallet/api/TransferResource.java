@@ -34,7 +34,7 @@ public class TransferResource {
     @Compressed
     @RolesAllowed("reader")
     @Path("{transferId}")
-    @Operation(summary = "A transfer with its audit log")
+    @Operation(summary = "Returns a transfer with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-transfer")
     public Views.TransferView get(@PathParam("transferId") String transferId) {
@@ -47,9 +47,6 @@ public class TransferResource {
     }
 
     static ApiProblem unknown() {
-        return new ApiProblem(
-                404,
-                "unknown-transfer",
-                "there is no transfer of this id: GET /wallets/{id}/transfers lists a wallet's");
+        return new ApiProblem(404, "unknown-transfer", "no transfer has this id: see GET /wallets/{id}/transfers");
     }
 }

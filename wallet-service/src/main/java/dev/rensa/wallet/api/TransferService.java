@@ -38,7 +38,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The way of a request to the desk, for the resources that make transfers. */
+/** Validates transfer requests, applies the policy and passes them to the writer. */
 public final class TransferService {
 
     private static final String DEFAULT_URGENCY = "soon";
@@ -46,7 +46,7 @@ public final class TransferService {
     private final Wallets wallets;
     private final Nodes nodes;
     private final AccountViews accounts;
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final Fees fees;
     private final Changes changes;
     private final Payouts payouts;
@@ -66,7 +66,7 @@ public final class TransferService {
             Nodes nodes,
             AccountViews accounts,
             Fees fees,
-            TransferWriter desk,
+            TransferWriter writer,
             Changes changes,
             Payouts payouts,
             Presenter presenter,
@@ -81,7 +81,7 @@ public final class TransferService {
         this.wallets = wallets;
         this.nodes = nodes;
         this.accounts = accounts;
-        this.desk = desk;
+        this.writer = writer;
         this.presenter = presenter;
         this.transfers = transfers;
         this.rules = rules;
@@ -91,8 +91,8 @@ public final class TransferService {
     /** The network, without which nothing can be promised. */
     Network network() {
         return nodes.network()
-                .orElseThrow(
-                        () -> new NodeUnavailableException("no node has told the network yet: " + nodes.reasons()));
+                .orElseThrow(() -> new NodeUnavailableException(
+                        "the network is unknown because no node has responded yet: " + nodes.reasons()));
     }
 
     Wallet wallet(String id) {
@@ -106,8 +106,7 @@ public final class TransferService {
     }
 
     static ApiProblem unknownWallet() {
-        return new ApiProblem(
-                404, "unknown-wallet", "there is no wallet of this id: GET /wallets lists those there are");
+        return new ApiProblem(404, "unknown-wallet", "no wallet has this id: see GET /wallets");
     }
 
     /**
@@ -178,7 +177,7 @@ public final class TransferService {
                         asked.actor());
     }
 
-    /** Whether a request of this name was accepted before: then it is answered, and not judged anew. */
+    /** Whether this idempotency key was accepted before. A repeated request skips the policy. */
     boolean isRepeated(Wallet wallet, @Nullable String idempotencyKey) {
         return idempotencyKey != null
                 && !transfers
@@ -216,7 +215,7 @@ public final class TransferService {
                         asked.name());
         Acceptance acceptance = promised(
                 counted,
-                () -> WriterReplies.await(desk.accept(
+                () -> WriterReplies.await(writer.accept(
                         new TransferRequest(
                                 asked.network(),
                                 asked.account(),
@@ -248,14 +247,14 @@ public final class TransferService {
                 .orElseThrow(() -> new ApiProblem(
                         404,
                         "unknown-account",
-                        "wallet " + wallet.id() + " has " + wallet.accounts().size() + " accounts, counted from 0; "
-                                + index + " is none of them"));
+                        "wallet " + wallet.id() + " has " + wallet.accounts().size()
+                                + " accounts, counted from 0; account " + index + " does not exist"));
     }
 
     /** Refuses what a wallet without keys cannot do. */
     static void requireKeys(Wallet wallet) {
         if (wallet.watchOnly()) {
-            throw new ApiProblem(409, "watch-only", "wallet " + wallet.id() + " only watches: it has no keys");
+            throw new ApiProblem(409, "watch-only", "wallet " + wallet.id() + " is watch-only: it has no keys");
         }
     }
 
@@ -300,7 +299,7 @@ public final class TransferService {
         long amount = transfer.order().amount().mon();
         if (amount > Long.MAX_VALUE - fee.mon()) {
             throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount and fee together are beyond 2^63 - 1 mon");
+                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount plus fee exceeds 2^63 - 1 mon");
         }
         Optional<String> counted = rules.passRaise(
                 wallet.id().value(),
@@ -326,7 +325,9 @@ public final class TransferService {
         BlockHash present = network().hash();
         if (!network.equals(present)) {
             throw new ApiProblem(
-                    409, "other-network", what + " is of network " + network + ", the nodes are of " + present);
+                    409,
+                    "other-network",
+                    what + " belongs to network " + network + ", but the nodes are on " + present);
         }
     }
 
@@ -335,7 +336,8 @@ public final class TransferService {
         try {
             return fees.estimate(urgency == null ? DEFAULT_URGENCY : urgency, bytes)
                     .orElseThrow(() -> ApiProblem.malformed(
-                            "the field `urgency` is one of next, soon and relaxed: mined within 1, 5 or 20 blocks"));
+                            "the field `urgency` must be one of next, soon and relaxed: mined within 1, 5 or 20 "
+                                    + "blocks"));
         } catch (NodeUnavailableException e) {
             if (urgency != null) {
                 throw e;

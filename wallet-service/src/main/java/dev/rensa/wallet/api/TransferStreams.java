@@ -18,9 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the steps of transfers and received payments to whoever listens, from wherever he left off. Each listener reads the audit log at his own
- * pace, a page at a time, so a slow one costs a page of memory and nothing is lost to him. One thread looks whether the log
- * grew, by whichever process.
+ * Streams events to listeners from their last position. Each listener reads the log one page at a time, so a slow
+ * listener costs one page of memory and misses nothing. One thread watches the log for new entries.
  */
 public final class TransferStreams implements AutoCloseable {
 
@@ -36,10 +35,10 @@ public final class TransferStreams implements AutoCloseable {
     /** Listeners that read at once: the database's connections are for payments first. */
     private static final int MAX_READS = 2;
 
-    /** Lines that a listener may ask for ahead: a connection asks for one behind the other. */
+    /** Lines that a listener may request in advance. A connection requests them one at a time. */
     private static final int MAX_ASKED = 1_000_000;
 
-    /** How long a listener may take nothing before he is cut off; he comes back to where he was. */
+    /** A listener that reads nothing for this long is disconnected. It can resume from its position. */
     private static final long PATIENCE_SECONDS = 60;
 
     private static final long LOOK_MILLIS = 200;
@@ -77,9 +76,9 @@ public final class TransferStreams implements AutoCloseable {
     /**
      * Something to be sent.
      *
-     * @param place where the listener stands behind it: he comes back with it
+     * @param place the position from which the listener can resume after this line
      * @param notice null for a sign of life
-     * @param gap whether his place was none of this log
+     * @param gap whether the listener's position was not in this log
      */
     record Line(EventPosition place, @Nullable Notice notice, boolean gap) {}
 
@@ -100,15 +99,15 @@ public final class TransferStreams implements AutoCloseable {
             throw new ApiProblem(
                     503,
                     "too-many-listeners",
-                    "as many clients listen as may, " + MAX_LISTENERS + ", or " + MAX_LISTENERS_A_CALLER
-                            + " of one caller: try again later");
+                    "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_A_CALLER
+                            + " per caller): try again later");
         }
         Semaphore asked = new Semaphore(0);
         return Multi.createFrom()
                 .<Line>emitter(
                         emitter -> {
                             if (!seat(who.name())) {
-                                // Somebody else took the last place between the look and here.
+                                // Another listener took the last slot after the check.
                                 emitter.complete();
                                 return;
                             }
@@ -148,7 +147,7 @@ public final class TransferStreams implements AutoCloseable {
 
     private record Listener(
             MultiEmitter<? super Line> emitter, Semaphore asked, TransferFeed.Filter filter, Caller.Standing who) {
-        /** False when he takes nothing. */
+        /** False if the listener does not read. */
         boolean tell(Line line) throws InterruptedException {
             if (!asked.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 return false;
@@ -168,9 +167,9 @@ public final class TransferStreams implements AutoCloseable {
                 follow(listener, from);
             }
         } catch (InterruptedException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a listener left");
+            LOG.log(System.Logger.Level.DEBUG, "an event stream was closed by its client");
         } catch (StoreException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a listener is sent away until the database answers", e);
+            LOG.log(System.Logger.Level.DEBUG, "closing an event stream because the database is unavailable", e);
         } finally {
             leave(listener.who().name());
             listener.emitter().complete();
@@ -192,7 +191,7 @@ public final class TransferStreams implements AutoCloseable {
 
     private void follow(Listener listener, EventPosition from) throws InterruptedException {
         EventPosition place = from;
-        long toldNanos = System.nanoTime();
+        long sentNanos = System.nanoTime();
         while (!stopping && !listener.emitter().isCancelled() && listener.who().holds()) {
             TransferFeed.Page page = read(place.sequence(), listener.filter());
             if (!isOfThisLog(place)) {
@@ -202,25 +201,25 @@ public final class TransferStreams implements AutoCloseable {
                 if (!listener.tell(new Line(place, null, true))) {
                     return;
                 }
-                toldNanos = System.nanoTime();
+                sentNanos = System.nanoTime();
                 continue;
             }
             for (Notice notice : page.notices()) {
                 if (!listener.tell(new Line(place.at(notice.sequence()), notice, false))) {
                     return;
                 }
-                toldNanos = System.nanoTime();
+                sentNanos = System.nanoTime();
             }
             boolean isCaughtUp = page.upTo() == place.sequence();
             place = place.at(page.upTo());
             if (isCaughtUp) {
                 awaitBeyond(place);
             }
-            if (System.nanoTime() - toldNanos >= TimeUnit.MILLISECONDS.toNanos(heartbeatMillis)) {
+            if (System.nanoTime() - sentNanos >= TimeUnit.MILLISECONDS.toNanos(heartbeatMillis)) {
                 if (!listener.tell(new Line(place, null, false))) {
                     return;
                 }
-                toldNanos = System.nanoTime();
+                sentNanos = System.nanoTime();
             }
         }
     }

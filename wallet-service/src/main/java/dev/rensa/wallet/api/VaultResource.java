@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The vault that all secrets rest in: lock, unlock, another passphrase. */
+/** Locks and unlocks the vault, and changes its passphrase. */
 @Path("/vault")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -42,7 +42,7 @@ public class VaultResource {
     @GET
     @Consumes(MediaType.WILDCARD)
     @RolesAllowed("reader")
-    @Operation(summary = "Whether the vault is locked")
+    @Operation(summary = "Returns the state of the vault")
     public KeyViews.VaultView get() {
         OptionalLong lockAt = vault.lockAtMillis();
         return new KeyViews.VaultView(
@@ -54,8 +54,8 @@ public class VaultResource {
     @Consumes(MediaType.WILDCARD)
     @RolesAllowed("admin")
     @Operation(
-            summary =
-                    "Wipes data key and account keys from memory: no transfer is accepted or signed until somebody unlocks")
+            summary = "Locks the vault and wipes its keys from memory. No transfer is accepted or signed "
+                    + "until it is unlocked")
     public KeyViews.VaultView lock() {
         vault.lock();
         audit.add(caller.actor(), "vault-locked", "");
@@ -65,10 +65,10 @@ public class VaultResource {
     @POST
     @Path("unlock")
     @RolesAllowed("admin")
-    @Operation(summary = "Opens the vault, for a time or until it is locked")
-    @APIResponse(responseCode = "200", description = "The vault is open")
+    @Operation(summary = "Unlocks the vault, optionally for a limited time")
+    @APIResponse(responseCode = "200", description = "The vault is unlocked")
     @APIResponse(responseCode = "403", description = "wrong-secret")
-    @APIResponse(responseCode = "423", description = "locked: somebody locked it meanwhile")
+    @APIResponse(responseCode = "423", description = "locked: another request locked the vault meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
     public KeyViews.VaultView unlock(KeyViews.@Nullable Unlock body) {
         KeyViews.Unlock request = RequestReader.body(body);
@@ -96,10 +96,9 @@ public class VaultResource {
     @Path("passphrase")
     @RolesAllowed("admin")
     @Operation(
-            summary =
-                    "Seals the secrets with another passphrase; the former one, or the file, opens this database no more."
-                            + " Change rensa.wallet.passphrase too, or leave it out to unlock by hand after each start")
-    @APIResponse(responseCode = "200", description = "The new passphrase holds")
+            summary = "Changes the passphrase. The previous passphrase or secret file stops working. Also "
+                    + "change rensa.wallet.passphrase, or omit it to unlock manually after each start")
+    @APIResponse(responseCode = "200", description = "The passphrase was changed")
     @APIResponse(responseCode = "403", description = "wrong-secret")
     @APIResponse(responseCode = "409", description = "changed-meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
@@ -108,7 +107,7 @@ public class VaultResource {
         Optional<MasterSecret> former = optional(request.former(), "former");
         MasterSecret next = MasterSecret.ofPassphrase(required(request.passphrase()));
         if (vault.wantsPassphrase() && former.isEmpty()) {
-            throw ApiProblem.malformed("the field `former` is missing: give the present passphrase");
+            throw ApiProblem.malformed("the field `former` is missing: give the current passphrase");
         }
         requireEnough(former);
         Vault.Resealed resealed = traced("passphrase-changed", () -> vault.reseal(former, next));
@@ -116,7 +115,7 @@ public class VaultResource {
             throw new ApiProblem(
                     409,
                     "changed-meanwhile",
-                    "somebody else changed the passphrase at the same moment: nothing was changed");
+                    "another request changed the passphrase at the same time: this change was not applied");
         }
         return get();
     }
@@ -132,7 +131,7 @@ public class VaultResource {
         return passphrase;
     }
 
-    /** Whoever guesses leaves traces too. */
+    /** Failed attempts are audited too. */
     private <T> T traced(String action, Supplier<T> order) {
         try {
             return order.get();
@@ -144,10 +143,10 @@ public class VaultResource {
 
     private void requireEnough(Optional<MasterSecret> given) {
         if (given.isPresent() && !vault.wantsPassphrase()) {
-            throw ApiProblem.malformed("a file, and not a passphrase, opens this vault: leave the passphrase out");
+            throw ApiProblem.malformed("this vault uses a secret file: omit the passphrase");
         }
         if (given.isEmpty() && !vault.opensByItself()) {
-            throw ApiProblem.malformed("the field `passphrase` is missing: a passphrase opens this vault");
+            throw ApiProblem.malformed("the field `passphrase` is missing: this vault requires it");
         }
     }
 

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the wallet answers. Amounts are integers of mon, {@code coins} the same as decimal text, times milliseconds since 1970. */
+/**
+ * Response bodies. Amounts are integers of mon, {@code coins} is the same as decimal text, and times are milliseconds
+ * since 1970.
+ */
 final class Views {
 
     private Views() {}
@@ -66,11 +69,11 @@ final class Views {
      * A transfer.
      *
      * @param kind {@code payment}, or {@code mend} for one that the wallet made to fill a missing nonce
-     * @param state {@code requested}, {@code reserved}, {@code signed}, {@code submitted}, {@code mined}, {@code final},
-     *     {@code failed}, {@code replaced} or {@code expired}
-     * @param formerChain whether it ended on a chain that is gone because the network began anew: the present one holds nothing
-     *     of it, whatever its state
-     * @param offeredFee what its present transaction pays, from {@code signed} on; above {@code fee} when it was raised
+     * @param state {@code requested}, {@code reserved}, {@code signed}, {@code submitted}, {@code mined},
+     *     {@code final}, {@code failed}, {@code replaced} or {@code expired}
+     * @param formerChain whether it ended on a chain that is gone because the network was reset: the current one holds
+     *     nothing of it, whatever its state
+     * @param offeredFee what its current transaction pays, from {@code signed} on; above {@code fee} when it was raised
      * @param cancelling whether a payment to its own account competes for its nonce
      * @param transactionId from {@code signed} on
      * @param confirmations blocks from the one that holds it to the tip, itself included; when mined or final
@@ -113,7 +116,8 @@ final class Views {
      * @param lines how many transfers it is made of
      * @param total mon of all amounts and fees together
      * @param states how many of its transfers are in which state
-     * @param formerChain whether the network began anew since: the present chain does not hold what {@code states} calls final
+     * @param formerChain whether the network was reset since: the current chain does not hold what {@code states} calls
+     *     final
      */
     record PayoutView(
             String id,
@@ -129,7 +133,7 @@ final class Views {
     /**
      * A page of payouts, newest first.
      *
-     * @param next give it as {@code before} to get the page behind this one; absent on the last page
+     * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PayoutList(List<PayoutView> payouts, @Nullable String next) {}
@@ -138,7 +142,7 @@ final class Views {
      * A page of a payout's report, in the order of its lines.
      *
      * @param from number of the first line here, counted from 0
-     * @param next give it as {@code from} to get the page behind this one; absent on the last page
+     * @param next give it as {@code from} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PayoutPage(
@@ -153,7 +157,7 @@ final class Views {
     /**
      * A page of transfers, newest first.
      *
-     * @param next give it as {@code before} to get the page behind this one; absent on the last page
+     * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record TransferPage(
@@ -181,7 +185,7 @@ final class Views {
             String caller,
             long timeMillis) {}
 
-    /** The network that the nodes are of. */
+    /** The network that the nodes belong to. */
     record NetworkView(
             String name, String hash, String addressPrefix, String coinSymbol, boolean development, long minimumFee) {}
 

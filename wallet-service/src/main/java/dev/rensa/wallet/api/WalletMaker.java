@@ -40,7 +40,7 @@ final class WalletMaker {
         String words = request.mnemonic();
         if (words != null) {
             if (request.words() != null) {
-                throw ApiProblem.malformed("the field `words` is for fresh mnemonics: leave it out beside `mnemonic`");
+                throw ApiProblem.malformed("the field `words` cannot be combined with `mnemonic`");
             }
             try (Mnemonic mnemonic = Mnemonic.parse(words)) {
                 return presenter.wallet(wallets.importMnemonic(label, mnemonic, passphrase, alongside), (String) null);
@@ -56,10 +56,10 @@ final class WalletMaker {
     private Views.WalletView watch(
             String label, Requests.NewWallet request, List<String> addresses, Wallets.Alongside alongside) {
         if (request.mnemonic() != null || request.words() != null || request.passphrase() != null) {
-            throw ApiProblem.malformed("a wallet of `addresses` only watches: leave the mnemonic's fields out");
+            throw ApiProblem.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
         }
         if (addresses.isEmpty() || addresses.size() > Wallet.MAX_ACCOUNTS) {
-            throw ApiProblem.malformed("the field `addresses` holds 1 to " + Wallet.MAX_ACCOUNTS + " addresses");
+            throw ApiProblem.malformed("the field `addresses` must have 1 to " + Wallet.MAX_ACCOUNTS + " addresses");
         }
         List<PublicKey> keys = addresses.stream()
                 .map(address -> RequestReader.address(address, "addresses", presenter.prefix()))

@@ -71,7 +71,7 @@ public class WalletResource {
     @POST
     @RolesAllowed("admin")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Makes a wallet; a fresh mnemonic is shown this once")
+    @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once")
     @APIResponse(
             responseCode = "201",
             description = "The wallet",
@@ -120,7 +120,7 @@ public class WalletResource {
     @Compressed
     @RolesAllowed("reader")
     @Path("{id}")
-    @Operation(summary = "A wallet with its balance as the nodes see it")
+    @Operation(summary = "Returns a wallet with its balance")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public Views.WalletView get(@PathParam("id") String id) {
@@ -175,7 +175,7 @@ public class WalletResource {
     @Path("{id}/accounts/{index}")
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Names an account")
+    @Operation(summary = "Renames an account")
     @APIResponse(responseCode = "200", description = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     public Views.AccountView renameAccount(

@@ -47,26 +47,26 @@ public class WalletTransferResource {
     private final TransferService service;
     private final TransferStore store;
     private final Presenter presenter;
-    private final ApprovalRequests desk;
+    private final ApprovalRequests writer;
     private final Caller caller;
 
     public WalletTransferResource(
-            TransferService service, TransferStore store, Presenter presenter, ApprovalRequests desk, Caller caller) {
+            TransferService service, TransferStore store, Presenter presenter, ApprovalRequests writer, Caller caller) {
         this.service = service;
         this.store = store;
         this.presenter = presenter;
-        this.desk = desk;
+        this.writer = writer;
         this.caller = caller;
     }
 
     @POST
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(summary = "Accepts a transfer: from this answer on it is neither lost nor paid twice")
+    @Operation(summary = "Accepts a transfer. An accepted transfer is never lost or paid twice")
     @APIResponse(
             responseCode = "202",
-            description = "The transfer as it was accepted; or, where the wallet's policy wants that, the approval that"
-                    + " it waits for, with `state` awaiting-approval",
+            description = "The accepted transfer. If the policy requires approval, the approval with `state` "
+                    + "awaiting-approval",
             content = @Content(schema = @Schema(oneOf = {Views.TransferView.class, PolicyViews.ApprovalView.class})))
     @APIResponse(responseCode = "400", description = "invalid-address, amount-not-positive, amount-out-of-range, …")
     @APIResponse(
@@ -84,7 +84,7 @@ public class WalletTransferResource {
                 service.read(service.payer(id, request), request, RequestReader.idempotencyKey(key), caller.actor());
         Optional<Approval> held = service.hold(asked);
         return held.isPresent()
-                ? Response.accepted(ApprovalResource.view(held.get(), desk))
+                ? Response.accepted(ApprovalResource.view(held.get(), writer))
                         .header("Location", "/approvals/" + held.get().id())
                         .build()
                 : accepted(service.transfer(asked), presenter);
@@ -93,7 +93,7 @@ public class WalletTransferResource {
     @GET
     @Compressed
     @RolesAllowed("reader")
-    @Operation(summary = "A wallet's transfers on the present network, newest first")
+    @Operation(summary = "Lists a wallet's transfers on the current network, newest first")
     public Views.TransferPage list(
             @PathParam("id") String id,
             @QueryParam("before") @Nullable String before,
@@ -113,7 +113,7 @@ public class WalletTransferResource {
     @Compressed
     @RolesAllowed("reader")
     @Path("{transferId}")
-    @Operation(summary = "A transfer of a wallet with its audit log")
+    @Operation(summary = "Returns a transfer of a wallet with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
     public Views.TransferView get(@PathParam("id") String id, @PathParam("transferId") String transferId) {
@@ -128,7 +128,7 @@ public class WalletTransferResource {
     @Operation(summary = "Offers a higher fee for a transfer that is not mined yet: it is paid once, with either fee")
     @APIResponse(
             responseCode = "202",
-            description = "The transfer as it stands now",
+            description = "The updated transfer",
             content = @Content(schema = @Schema(implementation = Views.TransferView.class)))
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")
@@ -146,11 +146,12 @@ public class WalletTransferResource {
     @RolesAllowed("spender")
     @Operation(
             summary = "Cancels a transfer that is not mined yet",
-            description = "One that is signed is not recalled but outbid for its nonce: it ends as replaced with the"
-                    + " reason cancelled, or is mined all the same. GET tells which.")
+            description = "A signed transfer is cancelled by a transaction with the same nonce and a higher fee. "
+                    + "It then ends as replaced with the reason cancelled, unless it is mined first. Get the "
+                    + "transfer to see the result.")
     @APIResponse(
             responseCode = "202",
-            description = "The transfer as it stands now",
+            description = "The updated transfer",
             content = @Content(schema = @Schema(implementation = Views.TransferView.class)))
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")

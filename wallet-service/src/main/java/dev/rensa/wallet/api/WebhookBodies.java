@@ -6,7 +6,7 @@ import dev.rensa.wallet.transfer.Notice;
 import java.time.Instant;
 import java.util.Map;
 
-/** What webhooks are told, as JSON. */
+/** The JSON bodies of webhook requests. */
 public final class WebhookBodies {
 
     private static final String TEST = "webhook.test";
@@ -34,7 +34,7 @@ public final class WebhookBodies {
         try {
             return json.writeValueAsBytes(message);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a message cannot be written", e);
+            throw new IllegalStateException("could not serialise a webhook message", e);
         }
     }
 

@@ -33,7 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Webhooks: an administrator makes, tests and removes them. */
+/** Creates, tests and removes webhooks. */
 @Path("/webhooks")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
@@ -78,7 +78,7 @@ public class WebhookResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Makes a webhook that is told of every step from now on; its secret is shown this once",
+            summary = "Creates a webhook for future events and returns its secret once",
             description = "Each request is signed as Standard Webhooks says: `webhook-id`, `webhook-timestamp` and"
                     + " `webhook-signature`. docs/api-wallet.md explains how to verify it.")
     @APIResponse(
@@ -101,7 +101,7 @@ public class WebhookResource {
                 .orElseThrow(() -> new ApiProblem(
                         409,
                         "too-many-webhooks",
-                        "there are " + Webhook.MAX_WEBHOOKS + " webhooks, as many as may be: remove one first"));
+                        "the limit of " + Webhook.MAX_WEBHOOKS + " webhooks is reached: remove one first"));
         audit.add(
                 actor,
                 "webhook-created",
@@ -113,7 +113,7 @@ public class WebhookResource {
     }
 
     @GET
-    @Operation(summary = "Lists webhooks with how the last attempt went, oldest first")
+    @Operation(summary = "Lists webhooks with the result of their last attempt, oldest first")
     public WebhookViews.WebhookList list() {
         return new WebhookViews.WebhookList(
                 webhooks.list().stream().map(webhook -> view(webhook, null)).toList());
@@ -121,7 +121,7 @@ public class WebhookResource {
 
     @GET
     @Path("{webhookId}/deliveries")
-    @Operation(summary = "Steps that a webhook is still to be told of, or with `state` dead those that were given up")
+    @Operation(summary = "Lists the waiting deliveries of a webhook, or with `state` dead the failed ones")
     @APIResponse(responseCode = "200", description = "A page, lowest sequence first")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     public WebhookViews.DeliveryPage deliveries(
@@ -146,8 +146,8 @@ public class WebhookResource {
 
     @POST
     @Path("{webhookId}/test")
-    @Operation(summary = "Sends a message `webhook.test` at once, and tells how it went")
-    @APIResponse(responseCode = "200", description = "Whether it was taken, or why not")
+    @Operation(summary = "Sends a `webhook.test` message and returns the result")
+    @APIResponse(responseCode = "200", description = "The result of the delivery")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     @APIResponse(responseCode = "423", description = "locked")
     public WebhookViews.TestView test(@PathParam("webhookId") String webhookId) {
@@ -157,8 +157,8 @@ public class WebhookResource {
 
     @POST
     @Path("{webhookId}/retry")
-    @Operation(summary = "Tries all that was given up again, from the first interval on")
-    @APIResponse(responseCode = "200", description = "How many that are")
+    @Operation(summary = "Retries all failed deliveries, starting with the first interval")
+    @APIResponse(responseCode = "200", description = "The number of deliveries to retry")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     public WebhookViews.RevivedView retry(@PathParam("webhookId") String webhookId) {
         int revived = webhooks.revive(find(webhookId));
@@ -168,8 +168,8 @@ public class WebhookResource {
 
     @DELETE
     @Path("{webhookId}")
-    @Operation(summary = "Removes a webhook with what it was still to be told")
-    @APIResponse(responseCode = "204", description = "It is told nothing any more")
+    @Operation(summary = "Removes a webhook and its waiting deliveries")
+    @APIResponse(responseCode = "204", description = "The webhook was removed")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     public Response remove(@PathParam("webhookId") String webhookId) {
         if (!webhooks.remove(webhookId)) {
@@ -184,7 +184,7 @@ public class WebhookResource {
     }
 
     private static ApiProblem unknown() {
-        return new ApiProblem(404, "unknown-webhook", "there is no webhook of this id: GET /webhooks lists them");
+        return new ApiProblem(404, "unknown-webhook", "there is no webhook with this id: GET /webhooks lists them");
     }
 
     private WalletId wallet(String id) {
@@ -209,8 +209,8 @@ public class WebhookResource {
                 throw new ApiProblem(
                         422,
                         "host-not-allowed",
-                        "the host " + url.getHost() + " is not among rensa.wallet.webhooks.allowed-hosts: the operator"
-                                + " names there whom this wallet may call");
+                        "the host " + url.getHost()
+                                + " is not allowed: the operator must add it to rensa.wallet.webhooks.allowed-hosts");
             }
             return url;
         } catch (URISyntaxException e) {
@@ -226,7 +226,7 @@ public class WebhookResource {
     private static List<String> given(List<String> types) {
         // An empty name would be left out, and no name at all means every type.
         if (types.stream().anyMatch(type -> type == null || type.isBlank())) {
-            throw ApiProblem.malformed("the field `types` is a list of names of types");
+            throw ApiProblem.malformed("the field `types` must be a list of event types");
         }
         return types;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What is asked and answered about webhooks. */
+/** Request and response bodies for webhooks. */
 final class WebhookViews {
 
     private WebhookViews() {}
@@ -18,9 +18,8 @@ final class WebhookViews {
      *
      * @param label for people, 1 to 100 characters
      * @param url http or https, at most 2,000 characters, of a host that the operator allows
-     * @param types told of these alone, such as {@code received.final}, or {@code received} for all of them; all when
-     *     left out
-     * @param walletId told of this wallet alone
+     * @param types event types to send, such as {@code received.final} or {@code received}; all if omitted
+     * @param walletId sends only the events of this wallet
      */
     record NewWebhook(
             @Schema(
@@ -81,7 +80,7 @@ final class WebhookViews {
     record WebhookList(List<WebhookView> webhooks) {}
 
     /**
-     * A step that is still to be told, or that was given up.
+     * A delivery that is waiting or has failed.
      *
      * @param state {@code waiting} or {@code dead}
      * @param nextAtMillis when it is tried next, if it waits
@@ -108,7 +107,7 @@ final class WebhookViews {
     /**
      * A page of deliveries, lowest sequence first.
      *
-     * @param next give it as {@code after} to get the page behind this one; absent on the last page
+     * @param next give it as {@code after} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record DeliveryPage(

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Makes the parts that decide who may do what. */
+/** Creates the components for access control. */
 @Singleton
 class AccessWiring {
 
@@ -40,12 +40,12 @@ class AccessWiring {
         requireAudience(tokens, audience);
     }
 
-    /** Else whoever has a token of the same issuer for any other service could bring it here. */
+    /** Otherwise the issuer's tokens for other services would be valid here. */
     static void requireAudience(boolean tokens, Optional<List<String>> audience) {
         if (tokens && audience.orElse(List.of()).isEmpty()) {
             throw new IllegalArgumentException(
-                    "quarkus.oidc.tenant-enabled is true without quarkus.oidc.token.audience:"
-                            + " name the audience that an issuer's tokens must have to be meant for this wallet");
+                    "quarkus.oidc.tenant-enabled is true without quarkus.oidc.token.audience: set the "
+                            + "audience that tokens for this wallet must have");
         }
     }
 
@@ -81,8 +81,8 @@ class AccessWiring {
         if (ring.isOpen()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "no API key is configured: this machine alone is served, and whoever can reach its loopback may spend."
-                            + " Make a key with POST /keys or set rensa.wallet.access.admin-key");
+                    "no API key is configured: only local requests are accepted, and any local process can "
+                            + "spend. Create a key with POST /keys or set rensa.wallet.access.admin-key");
         }
     }
 

@@ -51,7 +51,7 @@ final class DataDirectory {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the data directory " + this.directory + " cannot be made", e);
+            throw new UncheckedIOException("could not create the data directory " + this.directory, e);
         }
     }
 
@@ -71,7 +71,7 @@ final class DataDirectory {
             }
             held = taken;
         } catch (OverlappingFileLockException e) {
-            LOG.log(System.Logger.Level.DEBUG, "this process holds {0} already", file);
+            LOG.log(System.Logger.Level.DEBUG, "this process has already locked {0}", file);
         } catch (IOException e) {
             throw new UncheckedIOException("the data directory " + directory + " cannot be locked", e);
         }
@@ -99,8 +99,8 @@ final class DataDirectory {
         if (config.passphrase().isPresent()) {
             int length = config.passphrase().get().length();
             if (length < Vault.MIN_PASSPHRASE_LENGTH || length > Vault.MAX_PASSPHRASE_LENGTH) {
-                throw new VaultException("rensa.wallet.passphrase has " + Vault.MIN_PASSPHRASE_LENGTH + " to "
-                        + Vault.MAX_PASSPHRASE_LENGTH + " characters: choose one that nobody can guess");
+                throw new VaultException("rensa.wallet.passphrase must have " + Vault.MIN_PASSPHRASE_LENGTH + " to "
+                        + Vault.MAX_PASSPHRASE_LENGTH + " characters");
             }
             return Optional.of(MasterSecret.ofPassphrase(config.passphrase().get()));
         }
@@ -111,22 +111,22 @@ final class DataDirectory {
                 .isPresent()) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the wallet starts locked: transfers wait until an administrator brings the passphrase to"
-                            + " POST /vault/unlock");
+                    "the wallet starts locked: transfers wait until an administrator sends the passphrase "
+                            + "to POST /vault/unlock");
             return Optional.empty();
         }
         Path generated = directory.resolve(GENERATED_SECRET);
         if (!Files.exists(generated) && vault.isPresent()) {
-            throw new VaultException("the wallets were sealed with a master secret, and " + generated
-                    + " is not there: put it back, or name it with rensa.wallet.master-secret-file");
+            throw new VaultException("the wallets are encrypted with a master secret, but " + generated
+                    + " is missing: put it back, or set rensa.wallet.master-secret-file");
         }
         if (!Files.exists(generated)) {
             MasterSecret.generate(generated, random);
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "no master secret is configured: one was written to {0}, readable by its owner alone. Keep a copy of"
-                            + " it apart from the database: without it the wallets do not open. For more than"
-                            + " development set rensa.wallet.master-secret-file or rensa.wallet.passphrase",
+                    "no master secret is configured: generated one in {0}, readable only by its owner. Back"
+                            + " it up separately from the database: the wallets cannot be decrypted without it. For "
+                            + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase",
                     generated);
         }
         return Optional.of(MasterSecret.ofFile(generated));

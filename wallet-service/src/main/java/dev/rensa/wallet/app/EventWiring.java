@@ -30,7 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
 
-/** Makes the parts that tell of transfers. */
+/** Creates the components for event streams and webhooks. */
 @Singleton
 class EventWiring {
 
@@ -51,8 +51,8 @@ class EventWiring {
         }
         if (this.config.retries().size() > Retries.MAX_WAITS
                 || this.config.retries().stream().anyMatch(Duration::isNegative)) {
-            throw new IllegalArgumentException(
-                    "rensa.wallet.webhooks.retries has at most " + Retries.MAX_WAITS + " times, none below 0");
+            throw new IllegalArgumentException("rensa.wallet.webhooks.retries must have at most " + Retries.MAX_WAITS
+                    + " durations, none of them negative");
         }
     }
 
@@ -122,19 +122,19 @@ class EventWiring {
     void measure(@Observes StartupEvent event, MeterRegistry registry, TransferStreams streams, Dispatcher dispatcher) {
         FunctionCounter.builder("rensa.wallet.webhooks.taken", dispatcher, Dispatcher::takenCount)
                 .baseUnit("requests")
-                .description("Requests that webhooks took")
+                .description("Successful webhook requests")
                 .register(registry);
         FunctionCounter.builder("rensa.wallet.webhooks.failed", dispatcher, Dispatcher::failedCount)
                 .baseUnit("requests")
-                .description("Requests that webhooks did not take")
+                .description("Failed webhook requests")
                 .register(registry);
         FunctionCounter.builder("rensa.wallet.webhooks.dead", dispatcher, Dispatcher::deadCount)
                 .baseUnit("deliveries")
-                .description("Deliveries that were given up")
+                .description("Deliveries that failed after all retries")
                 .register(registry);
         Gauge.builder("rensa.wallet.events.listeners", streams, TransferStreams::listenerCount)
                 .baseUnit("clients")
-                .description("Clients that listen to the steps of transfers")
+                .description("Open event streams")
                 .register(registry);
     }
 }

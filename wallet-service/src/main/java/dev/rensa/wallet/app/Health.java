@@ -10,7 +10,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Two probes with two meanings: live needs threads that go on, ready needs a database that takes writes, and a node. */
+/** Liveness requires threads that make progress. Readiness requires a writable database and a node. */
 final class Health {
 
     /** Longer than the longest wait for a database connection and a node's answers together. */
@@ -18,25 +18,25 @@ final class Health {
 
     private Health() {}
 
-    /** A restart may help a desk or rounds that hang; it never helps against a database or a node that is away. */
+    /** A restart can fix a hung writer or tracker. It cannot fix an unavailable database or node. */
     @Liveness
     @Singleton
     static class ProgressCheck implements HealthCheck {
-        private final TransferWriter desk;
+        private final TransferWriter writer;
         private final Tracker tracker;
 
-        ProgressCheck(TransferWriter desk, Tracker tracker) {
-            this.desk = desk;
+        ProgressCheck(TransferWriter writer, Tracker tracker) {
+            this.writer = writer;
             this.tracker = tracker;
         }
 
         @Override
         public HealthCheckResponse call() {
-            long desksSilence = desk.heartbeat().silentMillis();
+            long writerSilence = writer.heartbeat().silentMillis();
             long roundsSilence = tracker.heartbeat().silentMillis();
             return HealthCheckResponse.named("progress")
-                    .status(Math.max(desksSilence, roundsSilence) < MAX_SILENCE_MILLIS)
-                    .withData("deskSilentMillis", desksSilence)
+                    .status(Math.max(writerSilence, roundsSilence) < MAX_SILENCE_MILLIS)
+                    .withData("deskSilentMillis", writerSilence)
                     .withData("roundsSilentMillis", roundsSilence)
                     .build();
         }
@@ -62,7 +62,7 @@ final class Health {
         }
     }
 
-    /** Whether the network could be told of a transfer now. */
+    /** Whether a transfer could be submitted now. */
     @Readiness
     @Singleton
     static class NodesCheck implements HealthCheck {

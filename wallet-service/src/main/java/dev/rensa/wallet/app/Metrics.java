@@ -11,29 +11,29 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-/** Figures for the operator. */
+/** Registers the wallet's metrics. */
 @Singleton
 class Metrics {
 
-    void register(@Observes StartupEvent event, MeterRegistry registry, TransferWriter desk, Nodes nodes) {
-        FunctionCounter.builder("rensa.wallet.transfers.accepted", desk, TransferWriter::acceptedCount)
+    void register(@Observes StartupEvent event, MeterRegistry registry, TransferWriter writer, Nodes nodes) {
+        FunctionCounter.builder("rensa.wallet.transfers.accepted", writer, TransferWriter::acceptedCount)
                 .baseUnit("transfers")
                 .description("Transfers accepted since the start")
                 .register(registry);
         for (OutcomeCounts.Ending ending : OutcomeCounts.Ending.values()) {
-            FunctionCounter.builder("rensa.wallet.transfers.ended", desk.endings(), all -> all.count(ending))
+            FunctionCounter.builder("rensa.wallet.transfers.ended", writer.outcomeCounts(), all -> all.count(ending))
                     .baseUnit("transfers")
                     .tag("state", ending.code())
-                    .description("Transfers that ended since the start, by how they ended")
+                    .description("Transfers that ended since the start, by outcome")
                     .register(registry);
         }
-        Gauge.builder("rensa.wallet.transfers.open", desk, TransferWriter::openCount)
+        Gauge.builder("rensa.wallet.transfers.open", writer, TransferWriter::openCount)
                 .baseUnit("transfers")
                 .description("Transfers that are neither final nor ended")
                 .register(registry);
         Gauge.builder("rensa.wallet.nodes.usable", nodes, all -> all.usable().size())
                 .baseUnit("nodes")
-                .description("Nodes that requests go to")
+                .description("Nodes in use")
                 .register(registry);
         for (NodeState state : NodeState.values()) {
             Gauge.builder(
@@ -44,7 +44,7 @@ class Metrics {
                                     .count())
                     .baseUnit("nodes")
                     .tag("state", state.code())
-                    .description("Nodes that were named or found, by what the wallet makes of them")
+                    .description("Known nodes, by state")
                     .register(registry);
         }
     }

@@ -25,7 +25,7 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Makes the way of a transfer request: policy, faucet, desk. */
+/** Creates the components that handle transfer requests: policies, faucet and transfer service. */
 @Singleton
 class PolicyWiring {
 
@@ -48,7 +48,7 @@ class PolicyWiring {
     @Singleton
     PolicyStore policyStore(Database database) {
         PolicyStore store = new JdbcPolicyStore(database);
-        return database.isShared() ? store : new RememberedPolicies(store, database::behindWrites);
+        return database.isShared() ? store : new RememberedPolicies(store, database::afterWrites);
     }
 
     @Produces
@@ -65,7 +65,7 @@ class PolicyWiring {
 
     @Produces
     @Singleton
-    ApprovalRequests approvalDesk(SpendingRules rules, ApprovalStore approvals, ObjectMapper json, Clock clock) {
+    ApprovalRequests approvalRequests(SpendingRules rules, ApprovalStore approvals, ObjectMapper json, Clock clock) {
         return new ApprovalRequests(rules, approvals, json, clock);
     }
 
@@ -86,7 +86,7 @@ class PolicyWiring {
                 nodes,
                 accounts,
                 fees,
-                engine.desk(),
+                engine.writer(),
                 engine.changes(),
                 engine.payouts(),
                 presenter,

@@ -11,7 +11,7 @@ import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-/** What happens by the clock. */
+/** Runs the periodic jobs. */
 @Singleton
 class ScheduledJobs {
 

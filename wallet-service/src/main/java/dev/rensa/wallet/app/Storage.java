@@ -4,10 +4,10 @@ import dev.rensa.wallet.store.Database;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Whether payments can be written down. */
+/** Checks that the database is writable. */
 final class Storage {
 
-    /** Least free space of the data directory in bytes: twice what the write-ahead log takes before it begins anew. */
+    /** Minimum free space of the data directory in bytes: twice the size of a full write-ahead log. */
     static final long LEAST_FREE_BYTES = 8L << 20;
 
     private static final long MIB = 1L << 20;

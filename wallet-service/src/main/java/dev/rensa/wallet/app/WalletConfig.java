@@ -53,7 +53,7 @@ public interface WalletConfig {
     @WithDefault("1000")
     int validBlocks();
 
-    /** Prefix of addresses until a node has told the network's. */
+    /** Prefix of addresses until a node has reported the network's. */
     @WithDefault("rns")
     String addressPrefix();
 
@@ -107,7 +107,7 @@ public interface WalletConfig {
 
     Webhooks webhooks();
 
-    /** Who is told of transfers. */
+    /** Delivery of webhooks. */
     interface Webhooks {
 
         /**
@@ -120,7 +120,7 @@ public interface WalletConfig {
         @WithDefault("10s")
         Duration timeout();
 
-        /** Waits behind each attempt that failed; behind the last a delivery is given up. At most 30. */
+        /** Delays after each failed attempt, at most 30. The delivery fails permanently after the last one. */
         @WithDefault("5s,1m,5m,30m,2h,5h,10h,14h,20h,24h")
         List<Duration> retries();
     }

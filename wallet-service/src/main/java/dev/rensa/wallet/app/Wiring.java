@@ -49,7 +49,7 @@ import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.flywaydb.core.Flyway;
 
-/** Makes the parts that know nothing of Quarkus. */
+/** Creates the components that do not depend on Quarkus. */
 @Singleton
 class Wiring {
 
@@ -81,7 +81,7 @@ class Wiring {
         }
         if (config.lease().compareTo(SHORTEST_LEASE) < 0) {
             throw new IllegalArgumentException("rensa.wallet.lease must be at least " + SHORTEST_LEASE.toSeconds()
-                    + " s: a usual pause of the process must not cost it its accounts");
+                    + " s, so that it outlasts normal pauses of the process");
         }
         return new Tracker.Settings(config.confirmations(), config.resubmitInterval(), config.lease());
     }
@@ -220,8 +220,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    TransferWriter desk(Engine engine) {
-        return engine.desk();
+    TransferWriter writer(Engine engine) {
+        return engine.writer();
     }
 
     @Produces
@@ -232,8 +232,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    Backups backups(Database database, Vault vault, TransferWriter desk) {
-        return new Backups(new JdbcArchive(database, desk::replica), vault, random, clock);
+    Backups backups(Database database, Vault vault, TransferWriter writer) {
+        return new Backups(new JdbcArchive(database, writer::replica), vault, random, clock);
     }
 
     @Produces

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All that a wallet keeps, as rows. Every method throws {@link dev.rensa.wallet.transfer.StoreException} too. */
+/** All data of the wallet as rows. Every method can throw {@link dev.rensa.wallet.transfer.StoreException}. */
 public interface Archive {
 
     /** Version of the tables. */
@@ -13,7 +13,7 @@ public interface Archive {
     /** Whether rows of a version of the tables fit here: those of this one, and of earlier ones that only lack columns. */
     boolean takes(String version);
 
-    /** Tells everything as it stood at one moment: each table, and behind it its rows. */
+    /** Reports a consistent snapshot: each table, followed by its rows. */
     void read(Reader reader) throws IOException;
 
     /**
@@ -38,7 +38,7 @@ public interface Archive {
         void giveTo(Reader reader) throws IOException;
     }
 
-    /** Seals a secret of the backup anew for this wallet. */
+    /** Seals a secret of the backup again for this wallet. */
     interface Secrets {
         String reseal(String sealed, String place);
     }

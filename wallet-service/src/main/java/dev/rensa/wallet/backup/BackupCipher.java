@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
  * </pre>
  *
  * <p>The header is each chunk's associated data, and the last chunk is marked (the construction STREAM of Hoang, Reyhanitabar,
- * Rogaway and Vizár): no chunk can be changed, moved, left out or put behind the last unnoticed.
+ * Rogaway and Vizár): no chunk can be changed, moved, left out or put after the last unnoticed.
  */
 final class BackupCipher {
 
@@ -100,21 +100,20 @@ final class BackupCipher {
     static BackupCipher of(byte[] begin, String passphrase) throws BackupException {
         if (begin.length != HEADER || !Arrays.equals(begin, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
             throw new BackupException(
-                    BackupException.DAMAGED, "the file is not a backup of a wallet: it does not begin as one");
+                    BackupException.DAMAGED, "the file is not a backup of a wallet: its header is missing");
         }
         ByteBuffer parameters = ByteBuffer.wrap(begin, MAGIC.length + SALT, 8);
         int memory = parameters.getInt();
         int passes = parameters.getInt();
         if (memory < MIN_MEMORY_KIB || memory > MAX_MEMORY_KIB || passes < 1 || passes > MAX_PASSES) {
-            throw new BackupException(BackupException.DAMAGED, "the file's beginning was changed: nothing is restored");
+            throw new BackupException(BackupException.DAMAGED, "the file's header is damaged: nothing was restored");
         }
         BackupCipher cipher = new BackupCipher(Arrays.copyOf(begin, HEADER - TAG), passphrase);
         try {
             cipher.run(Cipher.DECRYPT_MODE, OF_HEADER, begin, HEADER - TAG, TAG);
         } catch (GeneralSecurityException e) {
             throw new BackupException(
-                    BackupException.WRONG_PASSPHRASE,
-                    "the passphrase is not the one that this backup was made with, or the file's beginning was changed");
+                    BackupException.WRONG_PASSPHRASE, "the passphrase is wrong, or the file's header is damaged");
         }
         return cipher;
     }
@@ -147,8 +146,8 @@ final class BackupCipher {
         } catch (GeneralSecurityException e) {
             throw new BackupException(
                     BackupException.DAMAGED,
-                    "the file was changed or cut off behind chunk " + number
-                            + ": nothing is restored; take another copy of it");
+                    "the file is damaged or truncated after chunk " + number
+                            + ": nothing was restored; use another copy");
         }
     }
 
@@ -156,7 +155,7 @@ final class BackupCipher {
         try {
             return run(Cipher.ENCRYPT_MODE, kind, plain, 0, length);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK provides AES-256-GCM", e);
+            throw new IllegalStateException("AES-256-GCM failed", e);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.rensa.wallet.backup;
 import java.io.IOException;
 import java.io.Serial;
 
-/** A backup cannot be read or taken in; nothing was changed. The message is a sentence for the operator. */
+/** A backup could not be read or restored, and nothing was changed. The message is for the operator. */
 public final class BackupException extends IOException {
 
     /** The passphrase is another. */

@@ -28,9 +28,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a wallet as one file and reads it back: lines of JSON, gzipped, sealed. The first line tells the version and the
- * data key that the secrets in it are sealed with; then each table's name and columns, and its rows; the last line counts
- * them.
+ * Writes and reads backups as gzipped, encrypted lines of JSON. The first line has the version and the data key. Each
+ * table follows with its name, columns and rows. The last line counts the rows.
  */
 public final class Backups {
 
@@ -91,8 +90,8 @@ public final class Backups {
             if (!archive.takes(version)) {
                 throw new BackupException(
                         BackupException.OTHER_VERSION,
-                        "the backup was made by a wallet whose tables have version " + version + ", these have "
-                                + archive.version() + ": restore it with that version of the wallet, then upgrade");
+                        "the backup has schema version " + version + ", but this wallet has " + archive.version()
+                                + ": restore it with that version of the wallet, then upgrade");
             }
             return new Opened(lines, DataKey.ofBase64(begin.path(DATA_KEY).asText(), random));
         } catch (ZipException | JsonProcessingException e) {
@@ -179,7 +178,8 @@ public final class Backups {
 
     private static BackupException unreadable() {
         return new BackupException(
-                BackupException.DAMAGED, "the backup opens, but what is in it cannot be read: nothing is restored");
+                BackupException.DAMAGED,
+                "the backup was decrypted, but its content cannot be read: nothing was restored");
     }
 
     private static List<@Nullable Object> values(JsonNode line) throws BackupException {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
-/** Lines of a text, none longer than any row is: a few bytes of a compressed file may stand for as many as one likes. */
+/** Reads lines of limited length, because a small compressed file can expand to any size. */
 final class BoundedLines implements Closeable {
 
     /** Longest line in characters: several times a row that holds the largest request. */
@@ -41,8 +41,7 @@ final class BoundedLines implements Closeable {
             line.append(buffer, taken, end - taken);
             if (line.length() > MAX_LENGTH) {
                 throw new BackupException(
-                        BackupException.DAMAGED,
-                        "the backup opens, but a row in it is longer than any of a wallet: nothing is restored");
+                        BackupException.DAMAGED, "a row in the backup is too long: nothing was restored");
             }
             taken = end;
             if (end < filled) {

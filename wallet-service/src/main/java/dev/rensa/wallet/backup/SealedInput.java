@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 
-/** Reads what {@link SealedOutput} wrote; it ends only behind the chunk that was the last, else it throws. */
+/** Decrypts the output of {@link SealedOutput}. Throws if the input ends before the last chunk. */
 final class SealedInput extends InputStream {
 
     private final PushbackInputStream file;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 
-/** Writes a backup's bytes sealed; {@link #close()} writes the last chunk, without which nothing of it can be restored. */
+/** Encrypts a backup. {@link #close()} writes the last chunk, which is required for restoring. */
 final class SealedOutput extends OutputStream {
 
     private final OutputStream file;

@@ -3,7 +3,7 @@ package dev.rensa.wallet.key;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the address book rests. Safe for use by several threads. */
+/** Stores the address book. Thread-safe. */
 public interface ContactStore {
 
     Optional<Contact> find(String name);

@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** The key that a vault's secrets are sealed with, on its way into a backup and back. {@link #close()} wipes it. */
+/** The vault's encryption key while it is exported or imported. {@link #close()} wipes it. */
 public final class DataKey implements AutoCloseable {
 
     private final byte[] key;
@@ -38,7 +38,7 @@ public final class DataKey implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new VaultException("the backup's data key cannot be read", e);
         }
-        throw new VaultException("the backup's data key is not one of " + SecretBox.KEY_LENGTH + " bytes");
+        throw new VaultException("the backup's data key does not have " + SecretBox.KEY_LENGTH + " bytes");
     }
 
     /** As text; it goes into encrypted files alone. */

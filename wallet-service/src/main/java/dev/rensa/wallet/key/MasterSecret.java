@@ -16,8 +16,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * What the operator brings to open the vault: a passphrase, from which Argon2id (RFC 9106) makes the key, or a file with at
- * least 32 bytes that nobody can guess, for which HKDF-SHA256 (RFC 5869) suffices.
+ * The operator's secret that unlocks the vault. The key is derived from a passphrase with Argon2id (RFC 9106), or from
+ * a file of at least 32 random bytes with HKDF-SHA256 (RFC 5869).
  */
 public sealed interface MasterSecret {
 
@@ -153,7 +153,7 @@ public sealed interface MasterSecret {
                                 .addSalt(HexFormat.of().parseHex(vault.salt()))
                                 .thenExpand(INFO, SecretBox.KEY_LENGTH));
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("the JDK provides HKDF-SHA256", e);
+                throw new IllegalStateException("HKDF-SHA256 failed", e);
             } finally {
                 Arrays.fill(secret, (byte) 0);
             }

@@ -3,7 +3,7 @@ package dev.rensa.wallet.key;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/** Seals other rooms' secrets with the vault's data key. Safe for use by several threads. */
+/** Encrypts the secrets of other packages with the vault's data key. Thread-safe. */
 public final class SealedTexts {
 
     private final Vault vault;
@@ -26,7 +26,7 @@ public final class SealedTexts {
     }
 
     /**
-     * Opens what {@link #seal} made for the same place, and wipes it behind the reader.
+     * Decrypts what {@link #seal} produced for the same place, and wipes it after the reader returns.
      *
      * @throws VaultLockedException if the vault is locked
      * @throws VaultException if it does not open

@@ -12,7 +12,7 @@ import javax.crypto.spec.GCMParameterSpec;
 
 /**
  * Seals secrets with AES-256-GCM (NIST SP 800-38D). Each sealed text is bound to the place it belongs to, so that one row's
- * secret put into another row does not open. Safe for use by several threads.
+ * secret put into another row does not open. Thread-safe.
  *
  * <pre>base64( u8 version = 1 | 12 nonce | ciphertext | 16 tag )</pre>
  */
@@ -48,7 +48,7 @@ public final class SecretBox {
                     .array();
             return Base64.getEncoder().encodeToString(framed);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK provides AES-256-GCM", e);
+            throw new IllegalStateException("AES-256-GCM failed", e);
         }
     }
 
@@ -61,7 +61,7 @@ public final class SecretBox {
         try {
             ByteBuffer framed = ByteBuffer.wrap(Base64.getDecoder().decode(sealed));
             if (framed.remaining() < 1 + NONCE_LENGTH + TAG_BITS / 8 || framed.get() != VERSION) {
-                throw new VaultException("the sealed secret of " + place + " is not of a form that this wallet knows");
+                throw new VaultException("the encrypted secret of " + place + " has an unknown format");
             }
             byte[] nonce = new byte[NONCE_LENGTH];
             framed.get(nonce);
@@ -69,8 +69,8 @@ public final class SecretBox {
             framed.get(ciphertext);
             return cipher(Cipher.DECRYPT_MODE, nonce, place).doFinal(ciphertext);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new VaultException("the sealed secret of " + place
-                    + " does not open: the master secret or passphrase is another, or the data was changed");
+            throw new VaultException("could not decrypt the secret of " + place
+                    + ": the master secret or passphrase is wrong, or the data is damaged");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.io.Serial;
 
-/** Secrets are being tried too fast. */
+/** There were too many unlock attempts. */
 public final class TooManyGuessesException extends RuntimeException {
 
     @Serial
@@ -11,7 +11,7 @@ public final class TooManyGuessesException extends RuntimeException {
     private final long waitSeconds;
 
     TooManyGuessesException(long waitSeconds) {
-        super("a secret is being tried, or several wrong ones were: try again in " + waitSeconds + " s");
+        super("too many unlock attempts: try again in " + waitSeconds + " s");
         this.waitSeconds = waitSeconds;
     }
 

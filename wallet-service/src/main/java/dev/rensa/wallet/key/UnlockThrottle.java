@@ -5,8 +5,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Lets one secret be tried at a time, since Argon2id takes 64 MiB and hundreds of milliseconds, and after a few wrong ones
- * makes whoever tries next wait: one second, then twice as long each time. Safe for use by several threads.
+ * Allows one unlock attempt at a time, because Argon2id takes 64 MiB and hundreds of milliseconds. After a few failures
+ * it delays attempts by one second, and doubles the delay each time. Thread-safe.
  */
 final class UnlockThrottle {
 

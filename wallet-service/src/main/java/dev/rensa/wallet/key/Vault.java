@@ -12,9 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the one key that all secrets are sealed with. That data key is random and rests sealed itself, under a key from the
- * operator's passphrase or master secret: another passphrase means to seal 32 bytes anew, not every wallet. While the vault
- * is locked the data key is not in memory. Safe for use by several threads.
+ * Holds the random data key that encrypts all secrets. The operator's passphrase or master secret encrypts that key, so
+ * a new passphrase changes only 32 bytes. The data key is not in memory while the vault is locked. Thread-safe.
  */
 public final class Vault {
 
@@ -43,9 +42,9 @@ public final class Vault {
     /** What was configured opens the vault again without being asked for; absent where a person must. */
     private final Optional<MasterSecret> configured;
 
-    private final UnlockThrottle guesses;
+    private final UnlockThrottle throttle;
 
-    /** How often somebody locked it. */
+    /** How often the vault was locked. */
     private long locks;
 
     private @Nullable SecretBox box;
@@ -57,7 +56,7 @@ public final class Vault {
         this.configured = configured;
         this.random = random;
         this.clock = clock;
-        this.guesses = new UnlockThrottle(clock);
+        this.throttle = new UnlockThrottle(clock);
     }
 
     /**
@@ -121,13 +120,13 @@ public final class Vault {
      * @param duration after which it locks by itself; null for never
      * @throws VaultException if the secret is wrong or missing
      * @throws TooManyGuessesException if it must wait
-     * @throws VaultLockedException if somebody locked it meanwhile: then it stays locked
+     * @throws VaultLockedException if the vault was locked meanwhile; it stays locked
      */
     public void unlock(Optional<MasterSecret> given, @Nullable Duration duration) {
-        MasterSecret secret = given.or(() -> configured)
-                .orElseThrow(() -> new VaultException("this wallet is opened with its passphrase: give it"));
+        MasterSecret secret =
+                given.or(() -> configured).orElseThrow(() -> new VaultException("this wallet requires its passphrase"));
         long before = locks();
-        byte[] key = guesses.attempt(() -> unseal(secret, record()));
+        byte[] key = throttle.attempt(() -> unseal(secret, record()));
         synchronized (this) {
             if (locks != before) {
                 Arrays.fill(key, (byte) 0);
@@ -147,10 +146,9 @@ public final class Vault {
      */
     public Resealed reseal(Optional<MasterSecret> former, MasterSecret next) {
         MasterSecret present = former.or(() -> configured)
-                .orElseThrow(
-                        () -> new VaultException("give the present passphrase: without it a new one is not taken"));
+                .orElseThrow(() -> new VaultException("the current passphrase is required to set a new one"));
         VaultRecord sealed = record();
-        byte[] key = guesses.attempt(() -> unseal(present, sealed));
+        byte[] key = throttle.attempt(() -> unseal(present, sealed));
         try {
             return new Resealed(sealed, seal(next, key));
         } finally {
@@ -158,7 +156,7 @@ public final class Vault {
         }
     }
 
-    /** Writes a vault that was sealed anew; false if somebody else changed it since. */
+    /** Writes the re-encrypted vault; false if it was changed concurrently. */
     public boolean install(Resealed resealed) {
         return store.replace(resealed.former(), resealed.next());
     }
@@ -237,8 +235,9 @@ public final class Vault {
         // Another replica was first: what it sealed meanwhile opens with its key alone.
         Arrays.fill(key, (byte) 0);
         VaultRecord first = store.load()
-                .orElseThrow(() -> new VaultException("the database holds sealed wallets, but the vault that opens them"
-                        + " is gone from it: restore the database from a backup"));
+                .orElseThrow(() -> new VaultException(
+                        "the database contains encrypted wallets, but their vault is missing: restore the "
+                                + "database from a backup"));
         return unseal(secret, first);
     }
 
@@ -262,7 +261,7 @@ public final class Vault {
 
     private byte[] unseal(MasterSecret secret, VaultRecord vault) {
         if (!vault.source().equals(secret.source())) {
-            throw new VaultException("this wallet's secrets were sealed with a " + vault.source() + ", but a "
+            throw new VaultException("this wallet's secrets were encrypted with a " + vault.source() + ", but a "
                     + secret.source() + " is given: set "
                     + (vault.source().equals(MasterSecret.Passphrase.SOURCE)
                             ? "rensa.wallet.passphrase, or neither to unlock by hand"
@@ -273,9 +272,7 @@ public final class Vault {
             return outer.open(vault.sealedKey(), DATA_KEY_PLACE);
         } catch (VaultException e) {
             throw new WrongSecretException(
-                    "the given " + vault.source()
-                            + " does not open this wallet's secrets: it is not the one that they were sealed with",
-                    e);
+                    "the given " + vault.source() + " does not decrypt this wallet's secrets", e);
         } finally {
             outer.destroy();
         }

@@ -2,7 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.io.Serial;
 
-/** Secrets cannot be opened. The message says why and what to do; it never holds any. */
+/** Secrets cannot be decrypted. The message gives the cause and the remedy, and never contains a secret. */
 public class VaultException extends RuntimeException {
 
     @Serial

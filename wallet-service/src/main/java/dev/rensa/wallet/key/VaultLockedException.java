@@ -2,13 +2,13 @@ package dev.rensa.wallet.key;
 
 import java.io.Serial;
 
-/** The vault is locked: no secret can be opened until somebody unlocks it. */
+/** The vault is locked, so no secret can be decrypted. */
 public final class VaultLockedException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
     VaultLockedException() {
-        super("the wallet is locked: an administrator unlocks it with POST /vault/unlock");
+        super("the wallet is locked: an administrator can unlock it with POST /vault/unlock");
     }
 }

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.key;
 
 /**
- * The data key, sealed, and how the key that opens it is made.
+ * The encrypted data key, and the parameters for deriving the key that decrypts it.
  *
  * @param source {@code passphrase} or {@code master-secret}
  * @param salt 32 random bytes in hexadecimal

@@ -2,7 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.util.Optional;
 
-/** Where the sealed data key rests. */
+/** Stores the sealed data key. */
 public interface VaultStore {
 
     Optional<VaultRecord> load();

@@ -2,7 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.io.Serial;
 
-/** A mnemonic or account is to be taken in that a wallet holds already. */
+/** An imported mnemonic or account already belongs to a wallet. */
 public final class WalletExistsException extends RuntimeException {
 
     @Serial

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where wallets rest. Secrets reach it sealed. Safe for use by several threads. */
+/** Stores wallets. Secrets reach it sealed. Thread-safe. */
 public interface WalletStore {
 
     /**

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Makes wallets, adds accounts, and hands signing keys to the lanes. Safe for use by several threads. */
+/** Makes wallets, adds accounts, and hands signing keys to the lanes. Thread-safe. */
 public final class Wallets {
 
     /** Keys kept decrypted: a signing wallet must not run PBKDF2 for every transfer. */
@@ -56,7 +56,7 @@ public final class Wallets {
      * A wallet with a fresh mnemonic, which the caller shows once and closes.
      *
      * @param words 12 or 24
-     * @param passphrase BIP-39's, empty for none; whoever restores the wallet elsewhere needs it beside the words
+     * @param passphrase BIP-39 passphrase, or empty; it is needed to restore the wallet
      */
     public Created create(String label, int words, char[] passphrase) {
         return create(label, words, passphrase, ALONE);
@@ -197,7 +197,7 @@ public final class Wallets {
             requirePayableByNobody(key.publicKey());
             Account account = new Account(wallet.id(), index, key.publicKey(), clock.millis(), label);
             if (!store.addAccount(account)) {
-                throw new IllegalStateException("another request added this account at the same time: ask again");
+                throw new IllegalStateException("another request added this account at the same time: try again");
             }
             return account;
         }
@@ -262,7 +262,7 @@ public final class Wallets {
 
     private WalletSecret secret(WalletId id) {
         String sealed = store.sealedSecret(id)
-                .orElseThrow(() -> new VaultException("wallet " + id + " has no secret here: it only watches"));
+                .orElseThrow(() -> new VaultException("wallet " + id + " is watch-only and has no secret"));
         byte[] bytes = vault.box().open(sealed, place(id));
         try {
             return WalletSecret.ofBytes(bytes);

@@ -2,7 +2,7 @@ package dev.rensa.wallet.key;
 
 import java.io.Serial;
 
-/** A passphrase or master secret is not the one that the secrets were sealed with. */
+/** The passphrase or master secret is wrong. */
 public final class WrongSecretException extends VaultException {
 
     @Serial

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts as the best node sees them. A thousand requests for one account at the same moment ask the node once. Safe for
- * use by several threads.
+ * Accounts as the best node sees them. A thousand requests for one account at the same moment ask the node once.
+ * Thread-safe.
  */
 public final class AccountViews {
 
@@ -99,10 +99,10 @@ public final class AccountViews {
         try {
             return shared.answer.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new NodeUnavailableException("no node told of the account within " + MAX_WAIT_SECONDS + " s", e);
+            throw new NodeUnavailableException("no node returned the account within " + MAX_WAIT_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeUnavailableException("interrupted while a node was asked", e);
+            throw new NodeUnavailableException("interrupted while waiting for a node", e);
         } catch (ExecutionException e) {
             throw unwrapped(e, e.getCause());
         }
@@ -111,7 +111,7 @@ public final class AccountViews {
     private static RuntimeException unwrapped(Exception wrapper, @Nullable Throwable cause) {
         return cause instanceof NodeUnavailableException unavailable
                 ? unavailable
-                : new IllegalStateException("a call to a node failed in a way it should not", wrapper);
+                : new IllegalStateException("a call to a node failed unexpectedly", wrapper);
     }
 
     private void ask(String address, CompletableFuture<AccountView> answer) {
@@ -125,7 +125,7 @@ public final class AccountViews {
         }
     }
 
-    /** A question, told from another one by identity. */
+    /** A request to a node, compared by identity. */
     private static final class Entry {
         private final long askedAtMillis;
         private final CompletableFuture<AccountView> answer = new CompletableFuture<>();

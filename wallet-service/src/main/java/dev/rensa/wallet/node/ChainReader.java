@@ -15,12 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The best node, and the others for old blocks that it lacks. A node that joined from a snapshot has only headers up to its
- * base, and answers there as if the chain held nothing. Here an empty answer always means that the chain has no such block or
- * transaction. When no node can know, {@link UnknownHistoryException} is thrown.
+ * Reads the chain from the best node, and old blocks that it lacks from other nodes. A node that joined from a snapshot
+ * has only headers up to its base. An empty result always means that the chain has no such block or transaction.
+ * {@link UnknownHistoryException} is thrown if no node can know.
  *
- * <p>Headers are complete at every node, so what another node tells is checked against the best node's headers. For one
- * thread, and for one round of questions.
+ * <p>Responses of other nodes are checked against the best node's headers. Use an instance on one thread, for one
+ * round.
  */
 public final class ChainReader implements Node {
 

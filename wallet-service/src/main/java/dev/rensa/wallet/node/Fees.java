@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the best node advises to pay, asked at most once a second. Safe for use by several threads. */
+/** The best node's fee estimates, cached for one second. Thread-safe. */
 public final class Fees {
 
     /** How old advice may be, in milliseconds: a block takes longer. */

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node over HTTP, by the contract that it implements. */
+/** Calls a node through its REST API. */
 public final class HttpNode implements Node {
 
     private static final System.Logger LOG = System.getLogger(HttpNode.class.getName());

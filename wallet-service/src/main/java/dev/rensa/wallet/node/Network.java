@@ -5,7 +5,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 
 /**
- * The network that the nodes are of.
+ * The network that the nodes belong to.
  *
  * @param hash block 0's hash, which commits to all rules
  * @param development whether the genesis gives coins to the faucet, whose key everybody knows

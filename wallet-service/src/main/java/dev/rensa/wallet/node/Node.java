@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node. Every call blocks for a bounded time and throws {@link NodeUnavailableException} when there is no answer or one
- * that makes no sense. Safe for use by several threads.
+ * One node. Every call blocks for a bounded time and throws {@link NodeUnavailableException} when there is no answer or
+ * one that makes no sense. Thread-safe.
  *
  * <p>A node that joined from a snapshot has no blocks up to its base, only their headers. So {@link #block} and
  * {@link #blockOf} tell what this node has, not what the chain holds: {@link ChainReader} answers that.

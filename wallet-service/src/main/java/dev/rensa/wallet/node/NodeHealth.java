@@ -7,7 +7,7 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the last look at a node showed.
+ * The result of a node's last health check.
  *
  * @param reason why no request goes to it, a sentence
  * @param status its last answer, of whatever age
@@ -53,7 +53,7 @@ public record NodeHealth(
 
     StatusView answer() {
         if (status == null) {
-            throw new IllegalStateException("a node that answered has a status");
+            throw new IllegalStateException("the node has no status");
         }
         return status;
     }

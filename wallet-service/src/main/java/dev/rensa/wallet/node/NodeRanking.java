@@ -7,8 +7,8 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes to trust with a request: those on the chain with the most cumulative work. Height says nothing here: a
- * branch of many easy blocks is longer and worth less.
+ * Selects the nodes on the chain with the most cumulative work. Height is irrelevant, because a longer branch of easy
+ * blocks can have less work.
  */
 final class NodeRanking {
 
@@ -29,11 +29,11 @@ final class NodeRanking {
     String refusal(StatusView status) {
         BlockHash network = BlockHash.fromHex(status.networkHash());
         if (policy.production() && (status.development() || DevelopmentGenesis.is(network))) {
-            return "it is of a network whose faucet key everybody knows; rensa.production refuses it";
+            return "its network has a public faucet key, which rensa.production does not allow";
         }
         BlockHash pinned = policy.pinnedNetwork();
         if (pinned != null && !pinned.equals(network)) {
-            return "it is of network " + network + ", rensa.wallet.network-hash asks for " + pinned;
+            return "it is on network " + network + ", but rensa.wallet.network-hash requires " + pinned;
         }
         return null;
     }
@@ -54,12 +54,12 @@ final class NodeRanking {
             return seen.health().left(NodeState.OTHER_NETWORK, refusal);
         }
         if (chosen == null || best == null || !network.equals(chosen.hash())) {
-            return seen.health().left(NodeState.OTHER_NETWORK, "it is of another network, " + network);
+            return seen.health().left(NodeState.OTHER_NETWORK, "it is on another network, " + network);
         }
         try {
             return place(seen, best);
         } catch (NodeUnavailableException e) {
-            return seen.health().left(NodeState.UNREACHABLE, "it does not tell which blocks it has");
+            return seen.health().left(NodeState.UNREACHABLE, "it does not report its blocks");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.rensa.wallet.node;
 
 import java.util.Locale;
 
-/** What the wallet makes of a node. */
+/** Whether a node is in use, or why not. */
 public enum NodeState {
     /** Requests go to it. */
     IN_USE,

@@ -2,7 +2,7 @@ package dev.rensa.wallet.node;
 
 import java.io.Serial;
 
-/** A node did not answer, or not with anything of use. */
+/** A node did not respond, or its response was invalid. */
 public class NodeUnavailableException extends RuntimeException {
 
     @Serial

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes that the wallet was told of, and which of them to trust with a request: one that answers, is of the right
- * network, and stands on the branch with the most work. Safe for use by several threads; {@link #refresh()} by one.
+ * All known nodes and their health. Requests go to nodes that respond, are on the right network, and follow the branch
+ * with the most work. Thread-safe, but only one thread may call {@link #refresh()}.
  */
 public final class Nodes {
 
@@ -33,7 +33,7 @@ public final class Nodes {
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
 
     private final Supplier<List<Node>> source;
-    private final NodeRanking judge;
+    private final NodeRanking ranking;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private volatile @Nullable Network network;
@@ -49,7 +49,7 @@ public final class Nodes {
      */
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
-        this.judge = new NodeRanking(policy);
+        this.ranking = new NodeRanking(policy);
         this.clock = clock;
     }
 
@@ -68,7 +68,7 @@ public final class Nodes {
                 .max(Comparator.comparing(look -> look.health().work()))
                 .orElse(null);
         List<NodeHealth> judged =
-                inParallel(seen, look -> look.health().usable() ? judge.judge(look, chosen, best) : look.health());
+                inParallel(seen, look -> look.health().usable() ? ranking.judge(look, chosen, best) : look.health());
         withoutDoubles(judged).forEach(this::note);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
     }
@@ -150,7 +150,7 @@ public final class Nodes {
     /** In one sentence, why there is no usable node. */
     public String reasons() {
         if (source.get().isEmpty()) {
-            return "rensa.wallet.nodes and rensa.wallet.dns-names name none";
+            return "rensa.wallet.nodes and rensa.wallet.dns-names yield no node";
         }
         return String.join(
                 "; ",
@@ -182,7 +182,7 @@ public final class Nodes {
         } catch (NodeUnavailableException e) {
             return healthOf(node).left(NodeState.UNREACHABLE, "it does not answer");
         } catch (IllegalArgumentException e) {
-            return healthOf(node).left(NodeState.UNREACHABLE, "its status makes no sense");
+            return healthOf(node).left(NodeState.UNREACHABLE, "its status is invalid");
         }
     }
 
@@ -204,10 +204,7 @@ public final class Nodes {
         List<NodeHealth> all = new ArrayList<>();
         for (NodeHealth each : judged) {
             String first = each.usable() ? urlByKey.putIfAbsent(each.answer().nodeKey(), each.url()) : null;
-            all.add(
-                    first == null
-                            ? each
-                            : each.left(NodeState.SAME_NODE, "it is the node that answers at " + first + " too"));
+            all.add(first == null ? each : each.left(NodeState.SAME_NODE, "it is the same node as " + first));
         }
         return all;
     }
@@ -216,7 +213,7 @@ public final class Nodes {
     private void chooseNetwork(List<NodeRanking.Look> answered) {
         Network current = network;
         List<NodeRanking.Look> candidates = answered.stream()
-                .filter(look -> judge.refusal(look.health().answer()) == null)
+                .filter(look -> ranking.refusal(look.health().answer()) == null)
                 .toList();
         if (current != null
                 && candidates.stream().anyMatch(look -> look.health().isOf(current.hash()))) {
@@ -276,9 +273,9 @@ public final class Nodes {
             return answer.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeUnavailableException("interrupted while a node was asked", e);
+            throw new NodeUnavailableException("interrupted while waiting for a node", e);
         } catch (java.util.concurrent.ExecutionException e) {
-            throw new IllegalStateException("a call to a node failed in a way it should not", e.getCause());
+            throw new IllegalStateException("a call to a node failed unexpectedly", e.getCause());
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.rensa.wallet.node;
 import java.io.Serial;
 
 /**
- * No node can tell what the chain holds at some height: those that answer joined from a snapshot and begin above it. Nothing
- * follows from that, so whatever depends on the answer keeps its state. The message names the node and the reason.
+ * No node has the block at some height, because all available nodes joined from a later snapshot. Callers must leave
+ * their state unchanged. The message names the node and the reason.
  */
 public final class UnknownHistoryException extends RuntimeException {
 

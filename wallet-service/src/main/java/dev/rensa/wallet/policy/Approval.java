@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transfer that waits for a second person, or waited.
+ * A request for a second person's approval of a transfer.
  *
  * @param network the network's block 0, in hexadecimal: it is paid there or nowhere
  * @param request what was asked for, as JSON
@@ -61,7 +61,7 @@ public record Approval(
     public static final String APPROVED = "approved";
     public static final String REFUSED = "refused";
 
-    /** After so long nobody may approve it any more: whoever asked has forgotten it, or asked anew. */
+    /** Older requests cannot be approved, because the requester has probably forgotten or repeated them. */
     public static final Duration MAX_AGE = Duration.ofDays(7);
 
     /** Most that wait at once for a wallet: a person looks at each. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where approvals rest. Safe for use by several threads and several replicas. */
+/** Stores approvals. Safe for use by several threads and several replicas. */
 public interface ApprovalStore {
 
     /**
@@ -18,7 +18,7 @@ public interface ApprovalStore {
 
     Optional<Approval> findByIdempotencyKey(String network, String wallet, String key);
 
-    /** Approves one that waits; false if somebody decided it before. */
+    /** Approves a waiting request; false if it was already decided. */
     boolean approve(String id, String by, long atMillis);
 
     /** Refuses one that waits, or was approved and became no transfer; false if there is nothing to refuse any more. */

@@ -5,11 +5,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a wallet may spend. Sums are in mon, fees included; what is null is not limited.
+ * A wallet's spending limits. Amounts are in mon and include fees. Null means no limit.
  *
  * @param maxTransfer most of one transfer
  * @param maxDay most within any 24 hours
- * @param approvalAbove a transfer of more waits for somebody who approves it
+ * @param approvalAbove larger transfers need approval
  * @param recipients who may be paid; empty for anybody
  */
 public record Policy(

@@ -2,7 +2,7 @@ package dev.rensa.wallet.policy;
 
 import java.util.Optional;
 
-/** Where policies rest, and what was spent under them. Safe for use by several threads and several replicas. */
+/** Stores policies and the spending counted against them. Safe for concurrent threads and replicas. */
 public interface PolicyStore {
 
     /** The policy of a wallet; empty where none was ever set, and so none of its transfers was ever put aside. */
@@ -23,7 +23,7 @@ public interface PolicyStore {
     /** Takes back one call's count, as it promised nothing; the sum counts on while other calls hold the name. */
     void release(String name);
 
-    /** Reads every policy anew from here on: policies were written by another way. */
+    /** Drops cached policies after they were written outside this store. */
     default void forget() {}
 
     /** What came of counting a sum. */

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** So much for each name within a window of time, which begins with the name's first use. Safe for use by several threads. */
+/** A limit per name and time window. The window starts when the name is first used. Thread-safe. */
 public final class Quota {
 
-    /** Names that are remembered. Whoever is forgotten begins anew. */
+    /** Maximum number of names. An evicted name gets a full quota. */
     static final int MAX_NAMES = 50_000;
 
     private final long limit;

@@ -6,29 +6,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Keeps in memory the policies of a store that no other process writes: then a request need not ask the database for its
- * wallet's. A former policy is forgotten when the new one has been written, and before whoever set it is answered. Safe for use
- * by several threads.
+ * Caches the policies of a store that no other process writes. An entry is dropped after the new policy is committed
+ * and before the client gets its response. Thread-safe.
  */
 public final class RememberedPolicies implements PolicyStore {
 
-    /** Policies that are kept: as many as payers are, each with a thousand recipients at most. Beyond it all are read anew. */
+    /** Maximum number of cached policies, each with up to 1,000 recipients. The cache is cleared when it is full. */
     private static final int MAX_KNOWN = 256;
 
     private final PolicyStore store;
-    private final Consumer<Runnable> behindWrites;
+    private final Consumer<Runnable> afterWrites;
 
-    /** Removing waits for whoever is reading: so what was read before a change is never put here behind it. */
+    /** Removal waits for a running read, so a stale policy is never cached after a change. */
     private final Map<String, Optional<Policy>> known = new ConcurrentHashMap<>();
 
     /**
      * Remembers nothing yet.
      *
-     * @param behindWrites does something when what the thread is writing has been written, or has failed
+     * @param afterWrites does something when what the thread is writing has been written, or has failed
      */
-    public RememberedPolicies(PolicyStore store, Consumer<Runnable> behindWrites) {
+    public RememberedPolicies(PolicyStore store, Consumer<Runnable> afterWrites) {
         this.store = store;
-        this.behindWrites = behindWrites;
+        this.afterWrites = afterWrites;
     }
 
     @Override
@@ -39,13 +38,13 @@ public final class RememberedPolicies implements PolicyStore {
         return known.computeIfAbsent(wallet, store::find);
     }
 
-    /** Written together with other things it stands only behind all of them; and after a failure nobody knows whether it does. */
+    /** In a larger transaction the policy applies only after the commit. After a failure its state is unknown. */
     @Override
     public void save(String wallet, Policy policy) {
         try {
             store.save(wallet, policy);
         } finally {
-            behindWrites.accept(() -> known.remove(wallet));
+            afterWrites.accept(() -> known.remove(wallet));
         }
     }
 

@@ -10,9 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * Reads a wallet's policy by one query for all who ask for it while the query before is under way. Nobody is answered by a
- * query that began before he asked, so a policy holds for whoever comes behind its setting, on another replica too. Safe for
- * use by several threads.
+ * Combines concurrent reads of a wallet's policy into one query. A caller never gets the result of a query that started
+ * before its call. A new policy therefore applies to all later requests, on every replica. Thread-safe.
  */
 public final class SharedPolicies {
 
@@ -49,7 +48,7 @@ public final class SharedPolicies {
         ReentrantLock turn = turns.get(Math.floorMod(wallet.hashCode(), MAX_AT_ONCE));
         turn.lock();
         try {
-            // Whoever asks from here on gets the answer of the next one.
+            // Later callers get the result of the next query.
             next.remove(wallet, answer);
             answer.complete(store.find(wallet));
         } catch (RuntimeException | Error e) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks payments against the policy of their wallet before anything is promised. Every method that refuses a payment throws a
- * {@link PolicyRefusalException}. Safe for use by several threads.
+ * Checks payments against the policy of their wallet before anything is promised. Every method that refuses a payment
+ * throws a {@link PolicyRefusalException}. Thread-safe.
  */
 public final class SpendingRules {
 
@@ -35,8 +35,7 @@ public final class SpendingRules {
     public void requireAllowed(Policy policy, Spending payment) {
         if (!policy.recipients().isEmpty() && !policy.recipients().contains(payment.recipient())) {
             throw new PolicyRefusalException(
-                    PolicyRefusalException.RECIPIENT_NOT_ALLOWED,
-                    "this wallet pays only the recipients of its policy, and this is none of them");
+                    PolicyRefusalException.RECIPIENT_NOT_ALLOWED, "this wallet's policy does not allow this recipient");
         }
         Long most = policy.maxTransfer();
         if (most != null && payment.cost() > most) {
@@ -108,12 +107,12 @@ public final class SpendingRules {
             case SMALLER_BEFORE ->
                 throw new PolicyRefusalException(
                         PolicyRefusalException.BUSY,
-                        "the same was asked for before at a lower fee and is not answered yet: repeat it in a moment");
+                        "the same request is still in progress with a lower fee: try again in a moment");
             case BEYOND_THE_LIMIT ->
                 throw new PolicyRefusalException(
                         PolicyRefusalException.DAY_LIMIT,
-                        "amount and fee of " + cost + " mon are more than what is left of this wallet's limit of "
-                                + maxDay + " mon within 24 hours: wait, or let an administrator change its policy");
+                        "amount and fee of " + cost + " mon exceed the rest of this wallet's limit of " + maxDay
+                                + " mon within 24 hours: wait, or ask an administrator to change the policy");
         };
     }
 
@@ -121,8 +120,8 @@ public final class SpendingRules {
         if (policy.wantsApproval(payment.cost())) {
             throw new PolicyRefusalException(
                     PolicyRefusalException.APPROVAL_NEEDED,
-                    "this wallet's policy wants another person's approval for so much: ask for it as a single transfer"
-                            + " with POST /wallets/" + wallet + "/transfers");
+                    "this amount needs another person's approval: request it as a single transfer with POST"
+                            + " /wallets/" + wallet + "/transfers");
         }
     }
 }

@@ -5,7 +5,7 @@
 /// time are served one after the other, and nobody sees half of a changed policy.
 ///
 /// **A repeated request counts once against the daily limit.** The amount is counted under a hash of network,
-/// wallet, idempotency key and request. A call that promised nothing removes its own claim on that amount, and
+/// wallet, idempotency key and request. A call that accepted nothing removes its own claim on that amount, and
 /// the last such call removes the amount. A crash leaves it counted, which errs towards spending less.
 ///
 /// **A transfer that waits for approval does not exist yet.** It has no nonce and blocks no other transfer of

@@ -3,7 +3,7 @@ package dev.rensa.wallet.received;
 import java.util.List;
 
 /**
- * What newly connected blocks brought, to be written together with them.
+ * The payments in newly connected blocks, which are written together with the blocks.
  *
  * @param payments in the order of the chain
  * @param confirmations blocks from the one that holds a payment to the tip, both included, that make it final

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
- * Finds in blocks what they pay to accounts of this wallet. The store is asked whose the paid keys are, a few hundred at a
- * time: that costs no memory however many accounts there are, and knows those that another process just made.
+ * Finds the payments to this wallet's accounts in blocks. It looks up recipients in the store, a few hundred at a time.
+ * This needs no memory per account and includes accounts that another replica just created.
  */
 public final class IncomeReader {
 

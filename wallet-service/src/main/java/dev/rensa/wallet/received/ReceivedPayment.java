@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an account was paid.
+ * A payment or mining reward to an account.
  *
  * @param id the transaction's id; of a reward its block's hash
  * @param wallet who has the account
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param position of the transaction in its block; {@link #REWARD_POSITION} for a reward
  * @param blockAtMillis the block's own time, milliseconds since 1970-01-01 UTC
  * @param version steps so far; 1 for one that was seen mined and no more
- * @param chain 0 for the present chain of the network; -1 for the one that it had before it began anew, and so on
+ * @param chain 0 for the current chain of the network; -1 for the one that it had before it was reset, and so on
  */
 public record ReceivedPayment(
         BlockHash network,
@@ -71,7 +71,7 @@ public record ReceivedPayment(
         return with(ReceivedState.FINAL, version);
     }
 
-    /** Whether it was paid on a chain that is gone, because the network began anew. */
+    /** Whether it was paid on a chain that is gone, because the network was reset. */
     public boolean isOfFormerChain() {
         return chain < 0;
     }

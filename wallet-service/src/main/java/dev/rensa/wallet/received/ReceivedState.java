@@ -2,13 +2,13 @@ package dev.rensa.wallet.received;
 
 import java.util.Locale;
 
-/** Where a received payment stands. */
+/** The state of a received payment. */
 public enum ReceivedState {
     /** It is in a canonical block. */
     MINED,
     /** That block has as many confirmations as are asked for. */
     FINAL,
-    /** Its block left the canonical chain: it is not paid, unless another block brings it. */
+    /** The payment is undone because its block was abandoned. Another block may still include it. */
     ORPHANED;
 
     /** The name in API and database. */

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was received, as it can be read; it is written together with the blocks that bring it. Safe for use by several
- * threads. Every method throws {@code StoreException} when the storage fails.
+ * Reads received payments, which are written together with their blocks. Thread-safe. Every method throws
+ * {@code StoreException} when the storage fails.
  */
 public interface ReceivedStore {
 
@@ -31,7 +31,7 @@ public interface ReceivedStore {
      * A page of what a wallet received on a network, highest block first; what is of a former chain comes last.
      *
      * @param account of this account alone, when given
-     * @param before only what stands behind this one, when given
+     * @param before the last payment of the previous page, if any
      * @param limit 1 to 1,000
      */
     List<ReceivedPayment> list(
@@ -44,7 +44,7 @@ public interface ReceivedStore {
     /** The search through older blocks that is under way, if one is. */
     Optional<Search> search(BlockHash network);
 
-    /** Has older blocks looked through from the first one on, anew if that is under way. */
+    /** Starts or restarts the search through older blocks. */
     void requestSearch(BlockHash network);
 
     /** The same on each network that is known. */

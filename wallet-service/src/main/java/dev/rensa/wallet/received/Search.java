@@ -3,9 +3,9 @@ package dev.rensa.wallet.received;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far older blocks were looked through for what they paid to accounts that the wallet came to know later.
+ * The progress of the search through older blocks for payments to newly added accounts.
  *
- * @param request tells it from one that was asked for anew
+ * @param request distinguishes this search from a restarted one
  * @param nextHeight the block that is looked at next
  * @param endHeight the last one; null until the search begins
  */

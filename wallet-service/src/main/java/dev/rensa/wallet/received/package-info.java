@@ -2,8 +2,8 @@
 ///
 /// **Received payments are written in the same transaction as the block that contains them**, by the one
 /// replica that follows the chain. None is stored twice, and a kill loses none. A replica that takes over
-/// continues from the stored list of blocks. Payments that a reorganisation removes are marked and kept,
-/// because clients that were told about them must learn that they are gone.
+/// continues from the stored list of blocks. Payments in abandoned blocks are marked as undone and kept,
+/// because clients that were notified of them must learn that they are gone.
 ///
 /// **Payments and transfers share one sequence of events**, so one cursor, one stream and one webhook report
 /// both.

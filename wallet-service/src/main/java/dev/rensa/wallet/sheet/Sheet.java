@@ -173,7 +173,7 @@ public record Sheet(char separator, List<Row> rows) {
                 for (char separator : SEPARATORS) {
                     if (isHead(line.group(1), separator, columns)) {
                         if (data > 0) {
-                            throw new SheetException("line " + data + " stands above line " + number
+                            throw new SheetException("line " + data + " is above line " + number
                                     + ", which names the columns: move that line to the top");
                         }
                         return new Head(separator, number, line.start());

@@ -19,7 +19,7 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The few JDBC forms that the stores use. Safe for use by several threads. */
+/** Runs the transactions and queries of the stores. Thread-safe. */
 public final class Database {
 
     private final DataSource source;
@@ -30,10 +30,10 @@ public final class Database {
     /** The connection of the writes that are made together on this thread. */
     private final ScopedValue<Connection> present = ScopedValue.newInstance();
 
-    /** What is to be done behind those writes. */
-    private final ScopedValue<List<Runnable>> behind = ScopedValue.newInstance();
+    /** Actions to run after those writes. */
+    private final ScopedValue<List<Runnable>> afterwards = ScopedValue.newInstance();
 
-    /** What the database said when the last write failed; null behind one that succeeded. */
+    /** What the database said when the last write failed; null after one that succeeded. */
     private volatile @Nullable String failure;
 
     /** SQLite has one writer: waiting here in turn is kinder than colliding there. */
@@ -111,7 +111,7 @@ public final class Database {
     /** What to throw when a write failed so. */
     StoreException failed(String what, SQLException e) {
         String message = what + " could not be written to the database";
-        if (dialect.isUnfit(e)) {
+        if (dialect.isRejectedRow(e)) {
             return new RejectedRowException(message, e);
         }
         failure = String.valueOf(e.getMessage());
@@ -146,7 +146,7 @@ public final class Database {
             return write(
                     what,
                     connection -> ScopedValue.where(present, connection)
-                            .where(behind, later)
+                            .where(afterwards, later)
                             .call(work::get));
         } finally {
             later.forEach(Runnable::run);
@@ -157,9 +157,9 @@ public final class Database {
      * Does something, which must not throw, as soon as what this thread writes together is written, or is not: at once where
      * it writes nothing together.
      */
-    public void behindWrites(Runnable work) {
-        if (behind.isBound()) {
-            behind.get().add(work);
+    public void afterWrites(Runnable work) {
+        if (afterwards.isBound()) {
+            afterwards.get().add(work);
         } else {
             work.run();
         }

@@ -2,7 +2,7 @@ package dev.rensa.wallet.store;
 
 import java.sql.SQLException;
 
-/** What differs between the databases that the wallet knows. */
+/** The differences between SQLite and PostgreSQL. */
 enum Dialect {
     SQLITE("CAST(unixepoch('now', 'subsec') * 1000 AS INTEGER)"),
     POSTGRESQL("CAST(EXTRACT(EPOCH FROM clock_timestamp()) * 1000 AS BIGINT)");
@@ -37,7 +37,7 @@ enum Dialect {
     }
 
     /** Whether it does not take what a row holds: SQLSTATE classes 22 and 23; SQLite has no classes but says the same. */
-    boolean isUnfit(SQLException e) {
+    boolean isRejectedRow(SQLException e) {
         String state = e.getSQLState();
         return isShared()
                 ? state != null && (state.startsWith(DATA_EXCEPTION) || state.startsWith(INTEGRITY_VIOLATION))

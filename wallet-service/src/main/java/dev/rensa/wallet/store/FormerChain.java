@@ -11,12 +11,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Tells what was paid on a chain that its network left when it began anew from what is paid on the present one. Within the
- * transaction that writes the blocks.
+ * Separates payments from before a network reset from those on the current chain. Runs in the transaction that writes
+ * the blocks.
  *
- * <p>Idempotency keys of the former chain become free, or a repeated request would be answered with a payment that the present
- * chain does not hold. Those of transfers that were open at the new beginning stay taken: their transactions may still be with
- * nodes, and a second payment under the same key could be mined beside them.
+ * <p>Idempotency keys of the former chain are released. Otherwise a repeated request would return a payment that the
+ * current chain lacks. Keys of transfers that were open at the reset stay taken, because their transactions can still
+ * be mined.
  */
 final class FormerChain {
 
@@ -40,7 +40,7 @@ final class FormerChain {
 
     private FormerChain() {}
 
-    /** The network began anew: all that ended before belongs to its former chain. */
+    /** The network was reset: all that ended before belongs to its former chain. */
     static void leave(Connection connection, BlockHash network) throws SQLException {
         for (String step : LEAVE) {
             try (PreparedStatement update = connection.prepareStatement(step)) {

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Transactions in whose place others of the same nonce were signed. Few transfers have any. */
+/** Stores transactions that were replaced by others with the same nonce. Few transfers have any. */
 final class FormerTransactions {
 
     /** Transfers that a transaction once was signed for. */

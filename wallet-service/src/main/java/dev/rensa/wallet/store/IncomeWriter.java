@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes what blocks brought, each step with its number, within the transaction that writes the blocks. What is given is
- * bounded by those blocks; what stands in the store already is changed where it stands, however much it is.
+ * Writes received payments and their events in the transaction that writes the blocks. Stored payments are updated in
+ * SQL, so memory use depends only on the new blocks.
  */
 final class IncomeWriter {
 
@@ -45,7 +45,7 @@ final class IncomeWriter {
         settle(connected.getLast().height());
     }
 
-    /** Of older blocks. What is deep enough was paid long ago, and is told to nobody as if it were news. */
+    /** Writes payments from older blocks. Those that are already final cause no events. */
     void writeFound(long tipHeight, Search progress) throws SQLException {
         deepEnough = tipHeight - income.confirmations() + 1;
         mine();
@@ -89,7 +89,7 @@ final class IncomeWriter {
         });
     }
 
-    /** New ones, and those that were orphaned and are mined after all, maybe in another block. */
+    /** New payments, and undone payments that were mined again. */
     private void mine(List<ReceivedPayment> payments) throws SQLException {
         Map<String, Known> known = known(payments);
         List<ReceivedPayment> entered = new ArrayList<>();

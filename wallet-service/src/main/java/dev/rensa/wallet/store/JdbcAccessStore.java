@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** API keys and the log of what was ordered, each in a table. */
+/** Stores API keys and the audit log. */
 public final class JdbcAccessStore {
 
     private final Database database;
@@ -114,7 +114,7 @@ public final class JdbcAccessStore {
 
         @Override
         public <T> T together(Supplier<T> work) {
-            return database.together("an order", work);
+            return database.together("an audited change", work);
         }
 
         @Override

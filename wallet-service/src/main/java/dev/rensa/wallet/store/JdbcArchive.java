@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All tables of a wallet, read at one moment and written in one transaction, from either database into either. */
+/** Exports all tables from one snapshot and imports them in one transaction, for both databases. */
 public final class JdbcArchive implements Archive {
 
     /** In an order in which each row finds those that it names. */
@@ -130,7 +130,7 @@ public final class JdbcArchive implements Archive {
             throw e.getCause();
         } catch (RejectedRowException e) {
             throw new BackupException(
-                    BackupException.DAMAGED, "the backup opens, but its rows do not fit together: nothing is restored");
+                    BackupException.DAMAGED, "the rows of the backup are inconsistent: nothing was restored");
         }
     }
 
@@ -158,7 +158,7 @@ public final class JdbcArchive implements Archive {
                     connection,
                     "SELECT COUNT(*) FROM replica WHERE expires_at >= "
                             + database.dialect().nowMillis() + " AND id <> '" + (own == null ? "" : own.value()) + "'",
-                    "other replicas that run: stop all but one, which may take as long as rensa.wallet.lease, or other");
+                    "other replicas (stop them and wait for rensa.wallet.lease)");
         }
     }
 
@@ -166,8 +166,7 @@ public final class JdbcArchive implements Archive {
         if (number(connection, count) > 0) {
             throw new BackupException(
                     BackupException.NOT_EMPTY,
-                    "this wallet has " + what + " already: a backup is restored into an empty one, so that nothing is"
-                            + " lost; start a wallet on a new database");
+                    "this wallet has " + what + " already: restore the backup into a wallet with a new database");
         }
     }
 
@@ -274,7 +273,7 @@ public final class JdbcArchive implements Archive {
 
         private static BackupException unfitting() {
             return new BackupException(
-                    BackupException.DAMAGED, "the backup's tables are not those of this wallet: nothing is restored");
+                    BackupException.DAMAGED, "the backup's tables do not match this wallet's: nothing was restored");
         }
 
         private List<@Nullable Object> resealed(List<@Nullable Object> values) {

@@ -15,8 +15,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Replicas and their lanes in two tables. A replica is alive as long as its row is there; deleting the row deletes its lanes
- * with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes behind its deletion.
+ * Replicas and their lanes in two tables. A replica is alive as long as its row is there; deleting the row deletes its
+ * lanes with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after its
+ * deletion.
  */
 public final class JdbcLaneStore implements LaneStore {
 
@@ -42,7 +43,7 @@ public final class JdbcLaneStore implements LaneStore {
     public void join(ReplicaId replica, Duration lease) {
         database.write("a replica", connection -> {
             if (isShared()) {
-                buryExpired(connection);
+                removeExpired(connection);
             } else {
                 try (PreparedStatement delete = connection.prepareStatement("DELETE FROM replica")) {
                     delete.executeUpdate();
@@ -75,8 +76,8 @@ public final class JdbcLaneStore implements LaneStore {
     }
 
     @Override
-    public void buryExpired() {
-        database.write("leases", this::buryExpired);
+    public void removeExpired() {
+        database.write("leases", this::removeExpired);
     }
 
     @Override
@@ -147,7 +148,7 @@ public final class JdbcLaneStore implements LaneStore {
         });
     }
 
-    private int buryExpired(Connection connection) throws SQLException {
+    private int removeExpired(Connection connection) throws SQLException {
         try (PreparedStatement delete = connection.prepareStatement(
                 "DELETE FROM replica WHERE expires_at < " + database.dialect().nowMillis())) {
             return delete.executeUpdate();

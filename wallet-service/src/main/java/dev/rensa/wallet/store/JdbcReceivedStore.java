@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What was received, as it can be read. {@link IncomeWriter} writes it. */
+/** Reads received payments. {@link IncomeWriter} writes them. */
 public final class JdbcReceivedStore implements ReceivedStore {
 
     private static final String SELECT = "SELECT " + ReceivedRows.SELECTED + " FROM received_payment";

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The steps of transfers and received payments by their numbers. They are taken from one row, whose lock is held from then to the commit:
- * numbers become visible in their order, also with several writers.
+ * Reads events by sequence number. Numbers come from one row that stays locked until the commit, so they become visible
+ * in order even with several writers.
  */
 public final class JdbcTransferFeed implements TransferFeed {
 
@@ -51,7 +51,9 @@ public final class JdbcTransferFeed implements TransferFeed {
         this.database = database;
     }
 
-    /** Takes numbers for steps of the present transaction, as its last thing but for writing them; returns the first. */
+    /**
+     * Takes numbers for steps of the current transaction, as its last thing but for writing them; returns the first.
+     */
     static long take(Connection connection, int count) throws SQLException {
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE event_counter SET last = last + ? WHERE id = 1 RETURNING last")) {

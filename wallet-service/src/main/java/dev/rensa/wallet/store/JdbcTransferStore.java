@@ -100,7 +100,7 @@ public final class JdbcTransferStore implements TransferStore {
             }
             record(connection, transitions);
             new IncomeWriter(connection, network, income).write(forkHeight, connected);
-            if (forkHeight == BEGAN_ANEW) {
+            if (forkHeight == CHAIN_RESET) {
                 FormerChain.leave(connection, network);
             }
             FormerChain.rejoin(connection, network, connected);
@@ -110,7 +110,7 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress) {
-        database.write("what older blocks paid", connection -> {
+        database.write("payments in older blocks", connection -> {
             JdbcLaneStore.fence(connection, database.dialect(), replica);
             new IncomeWriter(connection, network, found).writeFound(tipHeight, progress);
             return true;

@@ -125,7 +125,7 @@ public final class JdbcWebhookStore implements WebhookStore {
             if (!database.change("a webhook's turn", sql -> turn(sql, webhook, nowMillis, untilMillis))) {
                 return List.of();
             }
-            // Asked again: whoever had the turn before may have told some of them meanwhile, or all.
+            // Query again, because the previous holder of the turn may have delivered some of them.
             List<Delivery> due = due(webhook, nowMillis, limit);
             if (due.isEmpty()) {
                 database.change("a webhook's turn", sql -> endTurn(sql, webhook, untilMillis));

@@ -11,10 +11,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A received payment as a row, both ways. */
+/** Maps received payments to and from rows. */
 final class ReceivedRows {
 
-    /** What never changes, and behind it what does. */
+    /** The immutable columns, followed by the mutable ones. */
     static final String COLUMNS = "network, id, kind, wallet_id, account_index, recipient, sender, amount, memo,"
             + " height, position, block, block_at, state, version";
 
@@ -24,7 +24,7 @@ final class ReceivedRows {
     static final String INSERT = "INSERT INTO received_payment (" + COLUMNS
             + ", updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
-    /** Another block holds it: one of the present chain. */
+    /** Another block holds it: one of the current chain. */
     static final String UPDATE =
             "UPDATE received_payment SET chain = 0, height = ?, position = ?, block = ?, block_at = ?,"
                     + " state = ?, version = ?, updated_at = ? WHERE network = ? AND id = ?";

@@ -10,10 +10,10 @@ import java.sql.Statement;
 final class RestoredRows {
 
     private static final String HELD =
-            "restored from a backup before it was signed: the wallet that the backup is of may"
-                    + " have paid it since, so it waits to be found on the chain, released or cancelled";
+            "restored from a backup before it was signed. The original wallet may have paid it "
+                    + "since, so it is held until it is found on the chain, released or cancelled";
 
-    private static final String OPEN = "restored from a backup: where it stands is looked up on the chain";
+    private static final String OPEN = "restored from a backup: its state is being checked on the chain";
 
     private RestoredRows() {}
 
@@ -44,7 +44,10 @@ final class RestoredRows {
         }
     }
 
-    /** Payments of what is held lie behind the blocks that the backup knew; of what was held before, where that began. */
+    /**
+     * Held transfers can be paid only above the backup's last block. Transfers that were already held keep their
+     * earlier height.
+     */
     private static void noteWhereToLook(Connection connection) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement("UPDATE network SET held_from = CASE"
                 + " WHEN held_from IS NOT NULL AND EXISTS (SELECT 1 FROM transfer WHERE transfer.network = network.hash"

@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A transfer as a row, both ways. */
+/** Maps transfers to and from rows. */
 final class TransferRows {
 
     static final String COLUMNS = "id, network, wallet_id, account_index, sender, kind, recipient, amount, fee,"
@@ -33,8 +33,8 @@ final class TransferRows {
             + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
-     * Only the version before may be stepped from: a lost update would be a lost payment. What is open is so on the present
-     * chain.
+     * Only the version before may be stepped from: a lost update would be a lost payment. What is open is so on the
+     * current chain.
      */
     static final String UPDATE = "UPDATE transfer SET state = ?, version = ?, updated_at = ?, nonce = ?, raw = ?,"
             + " height = ?, block = ?, reason_code = ?, reason = ?, transaction_id = ?,"
@@ -76,8 +76,8 @@ final class TransferRows {
     /**
      * What some steps make of a transfer.
      *
-     * @param firstVersion the version behind the first of them
-     * @param after the transfer behind the last
+     * @param firstVersion the version after the first of them
+     * @param after the transfer after the last
      */
     record Change(int firstVersion, Transfer after) {
         /** Whether there is no row of it yet. */

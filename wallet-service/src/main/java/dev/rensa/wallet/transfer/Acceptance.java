@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 /**
- * The answer to a request.
+ * The result of an accepted request.
  *
  * @param replayed whether the same request was accepted before, and this is its transfer
  */

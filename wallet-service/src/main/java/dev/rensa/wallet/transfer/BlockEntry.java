@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What blocks do to transfers. On the desk's thread. */
+/** Applies connected and abandoned blocks to transfers. Runs on the writer thread. */
 final class BlockEntry {
 
     private static final System.Logger LOG = System.getLogger(BlockEntry.class.getName());
@@ -20,8 +20,7 @@ final class BlockEntry {
         for (Transaction transaction : block.transactions()) {
             Optional<Transfer> transfer = ledger.find(transaction.id());
             if (transfer.isPresent()) {
-                // One that only uses up the nonce of a cancelled transfer ends it once it is deep enough: see
-                // Caretaker.
+                // A cancellation ends its transfer once it has enough confirmations: see {@link StalledTransferCheck}.
                 if (transfer.get().state().isUnderWay() && transfer.get().isPaidBy(transaction)) {
                     mined(ledger, transfer.get(), transaction, block.height(), block.hash());
                 }
@@ -47,8 +46,8 @@ final class BlockEntry {
     private static void paidElsewhere(Ledger ledger, Transfer paid, Transaction transaction, Block block) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "transfer {0} was paid by transaction {1}, which this wallet did not sign: another one has the same"
-                        + " keys. If it still runs, stop it",
+                "transfer {0} was paid by transaction {1}, which another wallet with the same keys "
+                        + "signed. Stop that wallet if it still runs",
                 paid.id(),
                 transaction.id());
         endRival(ledger, paid, transaction.nonce(), "which another wallet of the same keys paid,");
@@ -64,7 +63,7 @@ final class BlockEntry {
         return ledger.step(
                 transfer,
                 transfer.submitted(ledger.now()),
-                "its block " + transfer.block() + " at height " + transfer.height() + " left the canonical chain");
+                "undone: its block " + transfer.block() + " at height " + transfer.height() + " was abandoned");
     }
 
     /** Ends what is deep enough, and sends back what other blocks than its own stand for. */
@@ -76,7 +75,7 @@ final class BlockEntry {
             Long height = transfer.height();
             if (transfer.state() != TransferState.MINED
                     || height == null
-                    || ledger.takenOver().isUnconfirmed(transfer)) {
+                    || ledger.unchecked().isUnconfirmed(transfer)) {
                 continue;
             }
             BlockHash there = canonical.get(height);
@@ -92,8 +91,8 @@ final class BlockEntry {
     }
 
     /**
-     * A transfer was given up and its bytes are mined all the same, as on a network that came back after a reset. What was
-     * paid must not be called unpaid; whoever was given its nonce meanwhile can never be mined.
+     * Reopens an ended transfer whose transaction was mined, for example when a chain returns after a reset. Another
+     * transfer that got its nonce meanwhile can never be mined.
      */
     private static void revive(Ledger ledger, Transfer ended, Transaction transaction, Block block) {
         ledger.claim(List.of(ended.sender()));
@@ -115,7 +114,7 @@ final class BlockEntry {
                         + ended.state().code());
     }
 
-    /** Whoever else has the nonce with which a transfer was mined can never be mined. */
+    /** Other transfers with the nonce of a mined transfer can never be mined. */
     private static void endRival(Ledger ledger, Transfer mined, long nonce, String which) {
         ledger.holderOf(mined.sender(), nonce)
                 .filter(holder -> !holder.id().equals(mined.id()))
@@ -124,6 +123,6 @@ final class BlockEntry {
                         TransferState.REPLACED,
                         "nonce-used",
                         "transfer " + mined.id() + ", " + which + " was mined with its nonce " + nonce
-                                + ": ask again for this transfer"));
+                                + ": request this transfer again"));
     }
 }

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the canonical chain block by block, and through reorganisations: transfers in a connected block are mined, those
- * of an abandoned one are under way again. For one thread.
+ * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
+ * abandoned block are undone and submitted again. Not thread-safe.
  */
 final class ChainFollower {
 
@@ -33,20 +33,20 @@ final class ChainFollower {
     /** Blocks committed together. */
     private static final int MAX_BLOCKS_A_COMMIT = 50;
 
-    /** The first mined block, always followed: by its hash a chain that began anew is told from one that is behind. */
+    /** The first mined block is always kept. Its hash distinguishes a reset chain from a lagging one. */
     static final long FIRST_MINED = 1;
 
     private static final System.Logger LOG = System.getLogger(ChainFollower.class.getName());
 
     private final BlockHash network;
     private final TransferStore store;
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final ReceivedStore received;
     private final IncomeReader incomes;
     private final int confirmations;
     private final Heartbeat heartbeat;
 
-    /** Changed by the round's thread, and by the desk's while that one waits for it; read by others. */
+    /** Changed by the round's thread, and by the writer's while that one waits for it; read by others. */
     private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
 
     private BigInteger bestWork;
@@ -56,18 +56,18 @@ final class ChainFollower {
 
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
-    private final ChainResetDetector beginning = new ChainResetDetector();
+    private final ChainResetDetector resetDetector = new ChainResetDetector();
 
     ChainFollower(
             Network network,
             TransferStore store,
             ReceivedStore received,
-            TransferWriter desk,
+            TransferWriter writer,
             int confirmations,
             Heartbeat heartbeat) {
         this.network = network.hash();
         this.store = store;
-        this.desk = desk;
+        this.writer = writer;
         this.received = received;
         this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
         this.confirmations = confirmations;
@@ -125,17 +125,17 @@ final class ChainFollower {
             return true;
         }
         if (tip.equals(followed.lastEntry().getValue())) {
-            beginning.forget();
+            resetDetector.forget();
             return true;
         }
         long fork = fork(chain, status);
         if (fork == 0 && followed.lastKey() > 0 && hasLessWork(status)) {
-            if (beginning.isCertain(chain, followed)) {
-                beginAnew(status);
+            if (resetDetector.isCertain(chain, followed)) {
+                reset(status);
             }
             return false;
         }
-        beginning.forget();
+        resetDetector.forget();
         try {
             connect(chain, fork, status);
             return true;
@@ -148,7 +148,7 @@ final class ChainFollower {
     private void begin(ChainReader chain, StatusView status, BlockHash tip) {
         List<FollowedBlock> first = new ArrayList<>();
         first.add(new FollowedBlock(0, network));
-        boolean idle = WriterReplies.await(desk.with(network, ledger -> ledger.openCount() == 0));
+        boolean idle = WriterReplies.await(writer.with(network, ledger -> ledger.openCount() == 0));
         if (idle && status.height() > 0) {
             if (status.height() > FIRST_MINED) {
                 chain.hashAt(FIRST_MINED).ifPresent(hash -> first.add(new FollowedBlock(FIRST_MINED, hash)));
@@ -186,14 +186,14 @@ final class ChainFollower {
         return new BigInteger(status.work()).compareTo(bestWork) < 0;
     }
 
-    private void beginAnew(StatusView status) {
+    private void reset(StatusView status) {
         BigInteger work = new BigInteger(status.work());
-        boolean isEntered = WriterReplies.await(desk.with(network, ledger -> {
+        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
             if (takesOver(ledger)) {
                 return false;
             }
             ChainResetDetector.end(ledger);
-            write(ledger, TransferStore.BEGAN_ANEW, List.of(new FollowedBlock(0, network)), work, List.of());
+            write(ledger, TransferStore.CHAIN_RESET, List.of(new FollowedBlock(0, network)), work, List.of());
             return true;
         }));
         if (isEntered) {
@@ -255,9 +255,9 @@ final class ChainFollower {
      */
     private boolean passOver(ChainReader chain, long fork, StatusView status, UnknownHistoryException why) {
         if (WriterReplies.await(
-                desk.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
-            gaps.log("the chain is not followed above height " + fork
-                    + ", because payments of transfers that a backup held may be there: " + why.getMessage());
+                writer.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
+            gaps.log("stopped following the chain at height " + fork
+                    + ", because later blocks may pay held transfers of a backup: " + why.getMessage());
             return fork == height();
         }
         long last = chain.firstReadable(fork + 1, status.height()) - 1;
@@ -267,11 +267,11 @@ final class ChainFollower {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "blocks {0} to {1} are passed over; payments in them are not known yet: {2}",
+                "skipping blocks {0} to {1}; payments in them are not known yet: {2}",
                 fork + 1,
                 last,
                 why.getMessage());
-        if (WriterReplies.await(desk.with(network, Ledger::keepsChain))) {
+        if (WriterReplies.await(writer.with(network, Ledger::keepsChain))) {
             searchForWhatCameBefore();
         }
         List<FollowedBlock> passed = new ArrayList<>();
@@ -287,7 +287,7 @@ final class ChainFollower {
         List<FollowedBlock> entered = List.copyOf(connected);
         List<Block> brought = List.copyOf(blocks);
         List<ReceivedPayment> received = incomes.read(brought);
-        boolean isEntered = WriterReplies.await(desk.with(network, ledger -> {
+        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
             if (takesOver(ledger)) {
                 return false;
             }
@@ -318,7 +318,7 @@ final class ChainFollower {
     private void disconnect(Ledger ledger, long fork) {
         LOG.log(
                 System.Logger.Level.INFO,
-                "the chain was reorganised behind height {0}; it stood at {1}",
+                "the chain was reorganised above height {0}; the previous tip was at {1}",
                 fork,
                 followed.lastKey());
         // Final transfers of a chain that was reset are above the fork too, but in blocks that were never on this
@@ -337,9 +337,8 @@ final class ChainFollower {
     }
 
     /**
-     * One process alone writes down the blocks and what they pay. One that takes over from another goes on from what that one
-     * wrote: it may have read further itself, but then nobody has written what those blocks pay. What its own lanes learned
-     * from blocks that are not on that list is compared with the chain anew.
+     * Only one process records blocks and their payments. A successor continues from the stored blocks, even if it has
+     * read further itself. Transfers that it saw in other blocks are checked against the chain again.
      */
     private boolean takesOver(Ledger ledger) {
         if (!ledger.keepsChain() || ledger.replica().equals(writtenAs)) {

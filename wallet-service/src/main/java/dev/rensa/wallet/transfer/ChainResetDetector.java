@@ -5,12 +5,12 @@ import dev.rensa.wallet.node.ChainReader;
 import java.util.NavigableMap;
 
 /**
- * Tells a network that began anew from a node that is behind. Asked when the best node shares no followed block above 0 and has
- * less work than was seen before. For one thread.
+ * Distinguishes a network reset from a lagging node. Used when the best node shares no followed block above 0 and has
+ * less work than before. Not thread-safe.
  */
 final class ChainResetDetector {
 
-    /** A chain that shares nothing with one of fewer blocks than this may just have begun anew by itself. */
+    /** A chain that shares nothing with one of fewer blocks than this may just have been reset. */
     private static final int MIN_HEIGHT = 10;
 
     /** Rounds, of a second or more each, in which nothing but the new beginning may be seen before it is believed. */
@@ -45,18 +45,18 @@ final class ChainResetDetector {
         rounds = 0;
     }
 
-    /** Ends what was open, uncommitted. On the desk's thread. */
+    /** Ends what was open, uncommitted. On the writer thread. */
     static void end(Ledger ledger) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "the network {0} was reset: none of the blocks followed so far is left; open transfers end as failed",
+                "the network {0} was reset: all known blocks are gone, and open transfers fail",
                 ledger.network());
         for (Transfer transfer : ledger.open()) {
             ledger.end(
                     transfer,
                     TransferState.FAILED,
                     Transfer.NETWORK_RESET,
-                    "the network began anew from its first block: nothing of its former chain is left");
+                    "the network was reset, and its former chain is gone");
         }
         ledger.forgetLanes();
     }

@@ -8,21 +8,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What clients may change about a transfer that is not mined yet. Safe for use by several threads. */
+/** Raises the fee of a transfer, or cancels it, before it is mined. Thread-safe. */
 public final class Changes {
 
     /** A node takes another transaction for the same nonce only when its fee is a tenth higher, by 1 mon at least. */
     private static final long REPLACEMENT_SHARE = 10;
 
-    /** Reason of a transfer that ended unpaid because somebody ordered so. */
+    /** Reason of a transfer that a client cancelled. */
     static final String CANCELLED = "cancelled";
 
-    private final TransferWriter desk;
-    private final Consumer<List<Transfer>> courier;
+    private final TransferWriter writer;
+    private final Consumer<List<Transfer>> broadcaster;
 
-    Changes(TransferWriter desk, Consumer<List<Transfer>> courier) {
-        this.desk = desk;
-        this.courier = courier;
+    Changes(TransferWriter writer, Consumer<List<Transfer>> broadcaster) {
+        this.writer = writer;
+        this.broadcaster = broadcaster;
     }
 
     /**
@@ -80,8 +80,7 @@ public final class Changes {
             if (!ledger.holds(transfer.sender())) {
                 throw new TransferRefusedException(
                         TransferRefusedException.HELD_ELSEWHERE,
-                        "another replica of this wallet holds this account: send the request again, until it meets"
-                                + " that replica");
+                        "another replica serves this account: repeat the request until it reaches that replica");
             }
             Transfer current = Optional.ofNullable(ledger.current(transfer.id()))
                     .filter(open -> open.state() != TransferState.MINED)
@@ -89,11 +88,11 @@ public final class Changes {
             Transfer changed = change.apply(ledger, current);
             ledger.commit();
             if (changed.state().isUnderWay()) {
-                courier.accept(List.of(changed));
+                broadcaster.accept(List.of(changed));
             }
             return changed;
         };
-        return desk.with(transfer.network(), work);
+        return writer.with(transfer.network(), work);
     }
 
     private static void requireRaised(Transfer current, Amount fee) {
@@ -101,8 +100,8 @@ public final class Changes {
         if (fee.mon() < least) {
             throw new TransferRefusedException(
                     TransferRefusedException.FEE_NOT_RAISED,
-                    "the fee must be at least " + least + " mon: nodes replace a transaction only for a tenth more, and"
-                            + " this one offers " + current.highestFee() + " mon already");
+                    "the fee must be at least " + least + " mon: a replacement must pay a tenth more than the current "
+                            + current.highestFee() + " mon");
         }
     }
 

@@ -8,17 +8,17 @@ import java.time.Clock;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Desk, courier and tracker, which need one another. */
+/** Connects the writer, the broadcaster and the tracker. */
 public final class Engine implements AutoCloseable {
 
-    private final TransferWriter desk;
-    private final TransactionBroadcaster courier;
+    private final TransferWriter writer;
+    private final TransactionBroadcaster broadcaster;
     private final Tracker tracker;
     private final Changes changes;
     private final Payouts payouts;
     private final Restoration restoration;
 
-    /** Starts the desk's and the courier's threads; whoever made it drives {@link Tracker#round()}. */
+    /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
     public Engine(
             TransferStore store,
             ReceivedStore received,
@@ -30,22 +30,22 @@ public final class Engine implements AutoCloseable {
             SecureRandom random,
             Clock clock) {
         AtomicReference<Outcomes> outcomes = new AtomicReference<>();
-        // The courier gets its first transfer from the desk, so the desk is there when its first report comes.
-        this.courier = new TransactionBroadcaster(
+        // The broadcaster gets its first transfer from the writer, so the writer is there when its first report comes.
+        this.broadcaster = new TransactionBroadcaster(
                 nodes,
                 report -> Objects.requireNonNull(outcomes.get(), "set below").enter(report));
-        this.desk = new TransferWriter(
-                store, lanes, settings.lease(), new Signer(wallets, random), random, clock, courier::deliver);
-        FollowUpCommands advances = new FollowUpCommands(desk, courier::deliver);
-        this.payouts = new Payouts(desk, payoutStore, advances);
-        this.changes = new Changes(desk, courier::deliver);
-        outcomes.set(new Outcomes(desk));
-        this.tracker = new Tracker(nodes, store, received, desk, clock, settings, courier::deliver);
-        this.restoration = new Restoration(desk, tracker, advances);
+        this.writer = new TransferWriter(
+                store, lanes, settings.lease(), new Signer(wallets, random), random, clock, broadcaster::deliver);
+        FollowUpCommands followUps = new FollowUpCommands(writer, broadcaster::deliver);
+        this.payouts = new Payouts(writer, payoutStore, followUps);
+        this.changes = new Changes(writer, broadcaster::deliver);
+        outcomes.set(new Outcomes(writer));
+        this.tracker = new Tracker(nodes, store, received, writer, clock, settings, broadcaster::deliver);
+        this.restoration = new Restoration(writer, tracker, followUps);
     }
 
-    public TransferWriter desk() {
-        return desk;
+    public TransferWriter writer() {
+        return writer;
     }
 
     public Changes changes() {
@@ -67,7 +67,7 @@ public final class Engine implements AutoCloseable {
     /** Stops both threads; what is open goes on at the next start. */
     @Override
     public void close() {
-        desk.close();
-        courier.close();
+        writer.close();
+        broadcaster.close();
     }
 }

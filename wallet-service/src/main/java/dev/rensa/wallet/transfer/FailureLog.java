@@ -1,6 +1,6 @@
 package dev.rensa.wallet.transfer;
 
-/** Logs a failure that may come back every second: the first of a row with its cause, then one in a hundred. For one thread. */
+/** Logs the first of a series of failures with its cause, and then every hundredth. Not thread-safe. */
 final class FailureLog {
 
     private static final int EVERY = 100;

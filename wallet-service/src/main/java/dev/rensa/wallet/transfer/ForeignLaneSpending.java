@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What uncommitted transfers take of accounts whose lanes other replicas hold: they stand in no lane of ours, and not in the
- * database yet. No more of them than share a commit. Owned by the desk's thread.
+ * Sums the uncommitted spending of accounts that other replicas serve. It is not yet in a lane or in the database, and
+ * covers one commit at most. Owned by the writer thread.
  */
 final class ForeignLaneSpending {
 

@@ -3,7 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.api.AccountView;
 import java.util.List;
 
-/** Whether requests can be promised. */
+/** Checks the balance and the limit of open transfers before a request is accepted. */
 final class Funds {
 
     /** Open transfers that this process holds in memory at most, of all its lanes; further requests are refused until some are final. */
@@ -25,8 +25,8 @@ final class Funds {
         if (open > MAX_OPEN - further) {
             throw new TransferRefusedException(
                     TransferRefusedException.TOO_MANY_OPEN,
-                    "the wallet has " + open + " transfers under way, and " + MAX_OPEN
-                            + " is its limit: wait until some are final");
+                    "the wallet has " + open + " open transfers, and the limit is " + MAX_OPEN
+                            + ": wait until some are final");
         }
     }
 
@@ -40,9 +40,9 @@ final class Funds {
         if (cost > available) {
             throw new TransferRefusedException(
                     TransferRefusedException.INSUFFICIENT_FUNDS,
-                    "amount and fee take " + cost + " mon, but of the account's balance of " + view.balance()
-                            + " mon only " + Math.max(0, available) + " mon are free: " + promised
-                            + " mon are promised to transfers that are under way");
+                    "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
+                            + " mon has only " + Math.max(0, available) + " mon available: " + promised
+                            + " mon are reserved for open transfers");
         }
     }
 }

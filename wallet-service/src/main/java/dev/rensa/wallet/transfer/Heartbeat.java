@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.time.Clock;
 
-/** Tells when some work last made progress. Safe for use by several threads. */
+/** Tells when some work last made progress. Thread-safe. */
 public final class Heartbeat {
 
     private final Clock clock;

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The lanes of one network that this process holds. Owned by the desk's thread. */
+/** The lanes of one network that this process holds. Owned by the writer thread. */
 final class HeldLanes {
 
     /** Holds the list of followed blocks, as a lane does its sender: no account has this key. */
@@ -28,9 +28,9 @@ final class HeldLanes {
     /** Joins the other processes and takes every free lane that has open transfers. */
     static HeldLanes join(BlockHash network, LaneStore lanes, ReplicaId replica, Duration lease) {
         lanes.join(replica, lease);
-        HeldLanes holdings = new HeldLanes(network, lanes, replica);
-        holdings.adopt();
-        return holdings;
+        HeldLanes heldLanes = new HeldLanes(network, lanes, replica);
+        heldLanes.adopt();
+        return heldLanes;
     }
 
     ReplicaId replica() {
@@ -59,7 +59,7 @@ final class HeldLanes {
         if (!lanes.renew(replica)) {
             throw new LostLeaseException(replica);
         }
-        lanes.buryExpired();
+        lanes.removeExpired();
         return adopt();
     }
 

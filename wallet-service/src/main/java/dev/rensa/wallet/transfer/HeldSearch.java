@@ -10,16 +10,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks once more through the blocks since a backup for payments of held transfers that came from another replica: how far
- * that one had looked nobody knows, and this one read those blocks while they were none of its own. For the thread of the
- * rounds.
+ * Searches the blocks since a backup for payments of held transfers that came from another replica. That replica's
+ * progress is unknown, and this one read the blocks before it owned the transfers. Runs on the tracker thread.
  */
 final class HeldSearch {
 
     /** Blocks looked through a round, so that a round ends. */
     private static final int MAX_BLOCKS_A_ROUND = 500;
 
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final TransferStore store;
     private final Heartbeat heartbeat;
 
@@ -27,8 +26,8 @@ final class HeldSearch {
     private long next;
     private long last;
 
-    HeldSearch(TransferWriter desk, TransferStore store, Heartbeat heartbeat) {
-        this.desk = desk;
+    HeldSearch(TransferWriter writer, TransferStore store, Heartbeat heartbeat) {
+        this.writer = writer;
         this.store = store;
         this.heartbeat = heartbeat;
     }
@@ -36,7 +35,7 @@ final class HeldSearch {
     /**
      * What is looked for.
      *
-     * @param here changes when the lanes are taken anew: what was read in between was read without them
+     * @param here changes when the lanes are taken again: what was read in between was read without them
      */
     private record Wanted(UncheckedTransfers here, Set<TransferId> ids, Set<PublicKey> senders) {
         boolean covers(Wanted other) {
@@ -72,7 +71,7 @@ final class HeldSearch {
             next++;
         }
         if (next > last) {
-            WriterReplies.await(desk.with(network, ledger -> {
+            WriterReplies.await(writer.with(network, ledger -> {
                 current.here().searched(current.ids());
                 return true;
             }));
@@ -80,12 +79,12 @@ final class HeldSearch {
     }
 
     private @Nullable Wanted wanted(BlockHash network) {
-        return WriterReplies.await(desk.with(network, ledger -> {
-                    Set<TransferId> ids = ledger.takenOver().unsearched();
+        return WriterReplies.await(writer.with(network, ledger -> {
+                    Set<TransferId> ids = ledger.unchecked().unsearched();
                     return ids.isEmpty()
                             ? Optional.<Wanted>empty()
                             : Optional.of(new Wanted(
-                                    ledger.takenOver(),
+                                    ledger.unchecked(),
                                     ids,
                                     ledger.open().stream()
                                             .filter(Transfer::isHeld)
@@ -97,7 +96,7 @@ final class HeldSearch {
 
     private void enter(BlockHash network, Block block, Wanted current) {
         if (block.transactions().stream().anyMatch(each -> current.senders().contains(each.sender()))) {
-            WriterReplies.await(desk.with(network, ledger -> {
+            WriterReplies.await(writer.with(network, ledger -> {
                 BlockEntry.mine(ledger, block);
                 ledger.commit();
                 return true;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks through older blocks, some a round, for what they paid to accounts that the wallet came to know later. How far it
- * came is written with what was found, so it goes on after a restart. For the thread of the rounds.
+ * Searches older blocks for payments to newly added accounts, a few blocks per round. Progress is stored with the
+ * results, so the search survives a restart. Runs on the tracker thread.
  */
 final class HistorySearch {
 
@@ -25,7 +25,7 @@ final class HistorySearch {
     private final Network network;
     private final TransferStore store;
     private final ReceivedStore received;
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final int confirmations;
     private final Heartbeat heartbeat;
     private final IncomeReader incomes;
@@ -40,34 +40,34 @@ final class HistorySearch {
             Network network,
             TransferStore store,
             ReceivedStore received,
-            TransferWriter desk,
+            TransferWriter writer,
             int confirmations,
             Heartbeat heartbeat) {
         this.network = network;
         this.store = store;
         this.received = received;
-        this.desk = desk;
+        this.writer = writer;
         this.confirmations = confirmations;
         this.heartbeat = heartbeat;
         this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
     }
 
     /**
-     * Goes on with a search that was asked for, if this is the process that writes down what blocks bring. Where no node has
-     * the next block the search stays there, and newer blocks are looked through meanwhile.
+     * Goes on with a search that was asked for, if this is the process that writes down what blocks bring. Where no
+     * node has the next block the search stays there, and newer blocks are looked through meanwhile.
      *
-     * @param follower stands where the best node does, or behind: newer blocks are its own
+     * @param follower is at or below the best node's height, and handles newer blocks
      * @throws UnknownHistoryException if only blocks are left that no node has
      */
     void goOn(ChainReader chain, ChainFollower follower) {
         Optional<Search> asked = received.search(network.hash());
-        if (asked.isEmpty() || !WriterReplies.await(desk.with(network.hash(), Ledger::keepsChain))) {
+        if (asked.isEmpty() || !WriterReplies.await(writer.with(network.hash(), Ledger::keepsChain))) {
             aheadOf = 0;
             return;
         }
         Search search = asked.get();
         Long fixed = search.endHeight();
-        // A chain that began anew may be shorter; the follower reads what comes.
+        // A chain that was reset may be shorter; the follower reads what comes.
         long end = fixed == null ? follower.height() : Math.min(fixed, follower.height());
         try {
             long next = search.nextHeight();
@@ -80,7 +80,7 @@ final class HistorySearch {
         }
     }
 
-    /** The progress that is written stays where the missing blocks begin: behind a restart these are read again. */
+    /** The progress that is written stays where the missing blocks begin: after a restart these are read again. */
     private void goOnAbove(
             ChainReader chain, ChainFollower follower, Search stays, long end, UnknownHistoryException why) {
         if (aheadOf != stays.request()) {
@@ -114,7 +114,7 @@ final class HistorySearch {
 
     private void enter(List<Block> blocks, ChainFollower follower, Search progress) {
         List<ReceivedPayment> found = incomes.read(blocks);
-        WriterReplies.await(desk.with(network.hash(), ledger -> {
+        WriterReplies.await(writer.with(network.hash(), ledger -> {
             if (ledger.keepsChain()) {
                 store.recordFound(
                         ledger.replica(),

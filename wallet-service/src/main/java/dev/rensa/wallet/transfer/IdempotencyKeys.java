@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the idempotency keys of requests that share a commit stand for: transfers of the store, which is asked for all keys
- * of a wallet at once, and those that the requests themselves make. For one thread.
+ * Maps the idempotency keys of one commit's requests to stored or newly created transfers. It needs one query per
+ * wallet. Not thread-safe.
  */
 final class IdempotencyKeys {
 
@@ -47,7 +47,7 @@ final class IdempotencyKeys {
             throw new TransferRefusedException(
                     TransferRefusedException.KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made transfer " + earlier.id()
-                            + ": use a fresh key for a new transfer");
+                            + ": use a new key for a new transfer");
         }
         return Optional.ofNullable(earlier);
     }

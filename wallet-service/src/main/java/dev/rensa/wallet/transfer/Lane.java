@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One sender's order: hands out its nonces without gap or double and knows what its account has promised. Owned by the
- * desk's thread.
+ * The open transfers of one sender. Assigns consecutive nonces and tracks the reserved funds. Owned by the writer
+ * thread.
  */
 final class Lane {
 
-    /** Gaps mended at a time. */
+    /** Maximum number of gaps to fill at a time. */
     private static final int MAX_GAPS = 100;
 
     /** REQUESTED, in order. */
@@ -40,12 +40,12 @@ final class Lane {
 
     private MonSum sum = new MonSum();
 
-    /** Whether a node has told where the account stands: no nonce is handed out before. */
+    /** Whether a node has reported the account. No nonce is assigned before that. */
     boolean isKnown() {
         return known;
     }
 
-    /** Somebody pays from it. */
+    /** Marks the lane as in use. */
     void use(long now) {
         usedMillis = now;
     }
@@ -121,7 +121,7 @@ final class Lane {
     /** The lowest nonce that is free. */
     long takeNonce() {
         if (!known) {
-            throw new IllegalStateException("no nonce is handed out before a node told where the account stands");
+            throw new IllegalStateException("cannot assign a nonce before a node has reported the account");
         }
         Long free = freed.pollFirst();
         return free != null ? free : nextNonce++;

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Which process holds which sender's lane. A process joins under a fresh name with a lease; each of its writes renews the
- * lease or fails with {@link LostLeaseException}. Once a lease has run out by the database's clock, anybody may bury its
- * holder, which frees its lanes and fences its writes. Every method throws {@link StoreException} when the storage fails.
+ * Records which process holds each sender's lane. A process joins with a new id and a lease. Each write renews the
+ * lease or throws {@link LostLeaseException}. Any process can remove a holder whose lease has expired by the database's
+ * clock. This frees its lanes and fences its writes. Every method throws {@link StoreException} when the storage fails.
  */
 public interface LaneStore {
 
@@ -26,7 +26,7 @@ public interface LaneStore {
     boolean renew(ReplicaId replica);
 
     /** Frees the lanes of all whose lease has run out. */
-    void buryExpired();
+    void removeExpired();
 
     /** Takes every free lane that has open transfers. */
     void adopt(BlockHash network, ReplicaId replica);

@@ -22,11 +22,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All open transfers of one network, in memory as in the store. Owned by the desk's thread.
+ * All open transfers of one network, in memory as in the store. Owned by the writer thread.
  *
- * <p>A step changes memory first and is then committed, many steps at once; only behind the commit does anything leave:
- * an answer to a client or bytes to a node. When a commit fails the whole ledger is thrown away and read from the store
- * again, so memory never runs ahead of what is durable.
+ * <p>Steps change memory first and are committed in batches. Responses and transactions leave only after the commit. If
+ * a commit fails, the ledger is discarded and reloaded from the store.
  */
 final class Ledger {
 
@@ -37,60 +36,60 @@ final class Ledger {
 
     private final BlockHash network;
     private final TransferStore store;
-    private final HeldLanes holdings;
+    private final HeldLanes heldLanes;
     private final Signer signer;
     private final TransferId.Source ids;
     private final Clock clock;
-    private final OutcomeCounts endings;
+    private final OutcomeCounts outcomeCounts;
 
     private final OpenTransfers open = new OpenTransfers();
     private final List<Transition> uncommitted = new ArrayList<>();
 
-    /** Senders with transfers that ended although their bytes may have left the house. */
+    /** Senders with transfers that ended although their transactions may have been sent. */
     private final Set<PublicKey> endedSenders;
 
-    private final ForeignLaneSpending askedElsewhere = new ForeignLaneSpending();
-    private UncheckedTransfers takenOver = new UncheckedTransfers();
+    private final ForeignLaneSpending foreignSpending = new ForeignLaneSpending();
+    private UncheckedTransfers unchecked = new UncheckedTransfers();
 
     private Ledger(
             BlockHash network,
             TransferStore store,
-            HeldLanes holdings,
+            HeldLanes heldLanes,
             Signer signer,
             TransferId.Source ids,
             Clock clock,
-            OutcomeCounts endings) {
+            OutcomeCounts outcomeCounts) {
         this.network = network;
         this.store = store;
-        this.holdings = holdings;
+        this.heldLanes = heldLanes;
         this.endedSenders = new HashSet<>(store.endedSenders(network));
         this.signer = signer;
         this.ids = ids;
         this.clock = clock;
-        this.endings = endings;
+        this.outcomeCounts = outcomeCounts;
     }
 
     /** Reads what is open in the lanes that this process holds. */
     static Ledger load(
             BlockHash network,
             TransferStore store,
-            HeldLanes holdings,
+            HeldLanes heldLanes,
             Signer signer,
             TransferId.Source ids,
             Clock clock,
-            OutcomeCounts endings) {
-        Ledger ledger = new Ledger(network, store, holdings, signer, ids, clock, endings);
-        store.open(network, holdings.replica()).forEach(ledger::takeIn);
+            OutcomeCounts outcomeCounts) {
+        Ledger ledger = new Ledger(network, store, heldLanes, signer, ids, clock, outcomeCounts);
+        store.open(network, heldLanes.replica()).forEach(ledger::takeIn);
         return ledger;
     }
 
     /** Takes lanes if they are free, with what is open in them. */
     void claim(Collection<PublicKey> senders) {
-        takeIn(holdings.claim(senders));
+        takeIn(heldLanes.claim(senders));
     }
 
     boolean holds(PublicKey sender) {
-        return holdings.holds(sender);
+        return heldLanes.holds(sender);
     }
 
     /**
@@ -98,20 +97,20 @@ final class Ledger {
      * lanes that were empty now and the last time; returns transfers to be delivered.
      */
     List<Transfer> tend() {
-        if (!holdings.isShared()) {
+        if (!heldLanes.isShared()) {
             return List.of();
         }
-        takeIn(holdings.tend());
-        holdings.release(open.forgetIdle(now() - IDLE_LANE_MILLIS));
+        takeIn(heldLanes.tend());
+        heldLanes.release(open.forgetIdle(now() - IDLE_LANE_MILLIS));
         return takeRequested();
     }
 
     /** Requests that other replicas accepted for lanes of ours. */
     List<Transfer> takeRequested() {
-        if (!holdings.isShared()) {
+        if (!heldLanes.isShared()) {
             return List.of();
         }
-        List<Transfer> foreign = store.requested(network, holdings.replica()).stream()
+        List<Transfer> foreign = store.requested(network, heldLanes.replica()).stream()
                 .filter(transfer -> open.current(transfer.id()) == null)
                 .toList();
         foreign.forEach(open::add);
@@ -120,26 +119,26 @@ final class Ledger {
 
     /** Whether this process writes down which blocks were followed. */
     boolean keepsChain() {
-        return holdings.keepsChain();
+        return heldLanes.keepsChain();
     }
 
     /** The name under which this process holds its lanes. */
     ReplicaId replica() {
-        return holdings.replica();
+        return heldLanes.replica();
     }
 
     /** Has all that is open compared with the chain: another list of blocks is followed now, and none of the former undone. */
     void doubtAll() {
-        if (holdings.isShared()) {
+        if (heldLanes.isShared()) {
             UncheckedTransfers fresh = new UncheckedTransfers();
             open.all().forEach(fresh::add);
-            takenOver = fresh;
+            unchecked = fresh;
         }
     }
 
     /** What came from another replica, or was followed on another list of blocks than the one that is followed now. */
-    UncheckedTransfers takenOver() {
-        return takenOver;
+    UncheckedTransfers unchecked() {
+        return unchecked;
     }
 
     /** A transfer that ended unmined, by its transaction; only for senders that have such. */
@@ -165,8 +164,8 @@ final class Ledger {
 
     private void takeIn(Transfer transfer) {
         open.add(transfer);
-        if (holdings.isShared()) {
-            takenOver.add(transfer);
+        if (heldLanes.isShared()) {
+            unchecked.add(transfer);
         }
     }
 
@@ -226,37 +225,36 @@ final class Ledger {
         long cost = Funds.cost(requests.stream().map(TransferRequest::order).toList());
         long promised = here
                 ? lane.promised(view.nextNonce())
-                : askedElsewhere.promised(sender, store.promised(network, sender, view.nextNonce()));
+                : foreignSpending.promised(sender, store.promised(network, sender, view.nextNonce()));
         Funds.requirePayable(cost, view, promised);
         List<Transfer> requested = requests.stream().map(this::newTransfer).toList();
         if (here) {
             requested.forEach(open::add);
         } else {
-            askedElsewhere.add(sender, cost);
+            foreignSpending.add(sender, cost);
         }
         return requested;
     }
 
-    /** Writes a payout and its transfers; behind it they are promised. */
+    /** Writes a payout and its transfers, which accepts them. */
     void commitPayout(PayoutStore payouts, Payout payout, List<Transition> requested) {
-        payouts.insert(holdings.replica(), payout, requested);
-        askedElsewhere.clear();
+        payouts.insert(heldLanes.replica(), payout, requested);
+        foreignSpending.clear();
     }
 
     TransferId nextId() {
         return ids.next(now());
     }
 
-    /**
-     * Writes new transfers together with the steps that can be taken at once; behind it they are promised. Returns those
-     * that were signed.
-     */
+    /** Writes new transfers with the steps that are possible at once. Returns the signed ones. */
     List<Transfer> commitRequested(List<Transition> requested) {
         uncommitted.addAll(requested);
         return advance(requested.stream().map(Transition::after).toList());
     }
 
-    /** Hands out nonces and signs, in one commit, behind which bytes leave. Lanes that no node told of are left waiting. */
+    /**
+     * Assigns nonces and signs in one commit, before anything is sent. Skips lanes whose account no node has reported.
+     */
     List<Transfer> advance(List<Transfer> requested) {
         List<Transfer> reserved = new ArrayList<>();
         for (Transfer transfer : requested.stream()
@@ -265,7 +263,7 @@ final class Ledger {
             Lane lane = lane(transfer.sender());
             if (lane.isKnown()) {
                 long nonce = lane.takeNonce();
-                reserved.add(step(transfer, transfer.reserved(nonce, now()), "the lane handed out nonce " + nonce));
+                reserved.add(step(transfer, transfer.reserved(nonce, now()), "assigned nonce " + nonce));
             }
         }
         return sign(reserved);
@@ -285,8 +283,8 @@ final class Ledger {
                 var transaction = signer.sign(transfer, transfer.order());
                 signed.add(step(transfer, transfer.signed(transaction, now()), "signed as " + transaction.id()));
             } catch (VaultLockedException e) {
-                // It keeps its nonce and is signed in the round after somebody unlocks.
-                LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits for somebody who unlocks", transfer.id());
+                // It keeps its nonce and is signed after the vault is unlocked.
+                LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits until the vault is unlocked", transfer.id());
             } catch (VaultException e) {
                 end(transfer, TransferState.FAILED, "key-unavailable", String.valueOf(e.getMessage()));
             }
@@ -296,7 +294,7 @@ final class Ledger {
     }
 
     /** One mon from the sender to itself with a nonce that later transfers wait for. */
-    Transfer mend(Transfer later, long nonce, Amount fee) {
+    Transfer fillGap(Transfer later, long nonce, Amount fee) {
         long now = now();
         Transfer transfer = Transfer.requested(
                 ids.next(now),
@@ -307,7 +305,7 @@ final class Ledger {
                         null,
                         "",
                         Transition.WALLET),
-                Transfer.MEND,
+                Transfer.GAP_FILLER,
                 now);
         open.add(transfer);
         lane(later.sender()).free(nonce);
@@ -319,7 +317,7 @@ final class Ledger {
         return end(transfer, end, Transition.WALLET, code, detail);
     }
 
-    /** The same, in the name of somebody. */
+    /** The same, on behalf of an actor. */
     Transfer end(Transfer transfer, TransferState end, String actor, String code, String detail) {
         Transfer ended = step(transfer, transfer.ended(end, code, detail, now()), actor, code + ": " + detail);
         Long nonce = ended.nonce();
@@ -337,9 +335,9 @@ final class Ledger {
         return step(before, after, Transition.WALLET, cause);
     }
 
-    /** The same, in the name of somebody. */
+    /** The same, on behalf of an actor. */
     Transfer step(Transfer before, Transfer after, String actor, String cause) {
-        takenOver.remove(before);
+        unchecked.remove(before);
         open.remove(before);
         open.add(after);
         Transaction earlier = before.transaction();
@@ -351,7 +349,7 @@ final class Ledger {
     /** Makes all steps durable at once. */
     void commit() {
         if (!uncommitted.isEmpty()) {
-            store.record(holdings.replica(), List.copyOf(uncommitted));
+            store.record(heldLanes.replica(), List.copyOf(uncommitted));
             committed();
         }
     }
@@ -359,17 +357,17 @@ final class Ledger {
     /** Makes all steps durable together with the blocks that brought them. */
     void commit(long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income) {
         store.recordBlocks(
-                holdings.replica(), network, forkHeight, connected, bestWork, income, List.copyOf(uncommitted));
+                heldLanes.replica(), network, forkHeight, connected, bestWork, income, List.copyOf(uncommitted));
         committed();
     }
 
     private void committed() {
-        endings.count(uncommitted);
+        outcomeCounts.count(uncommitted);
         uncommitted.clear();
-        askedElsewhere.clear();
+        foreignSpending.clear();
     }
 
-    /** Forgets where accounts stand: the chain that told it is gone. */
+    /** Forgets the state of all accounts, because their chain is gone. */
     void forgetLanes() {
         open.forgetLanes();
     }

@@ -1,9 +1,6 @@
 package dev.rensa.wallet.transfer;
 
-/**
- * A sum of amounts that may be more than 2⁶³ − 1 mon: transfers together may ask for more than there is. Held in two halves,
- * so that what was added can be taken away again exactly. For one thread.
- */
+/** An exact sum of amounts that can exceed 2⁶³ − 1 mon. It is kept in two halves. Not thread-safe. */
 final class MonSum {
 
     private static final int HALF_BITS = 32;

@@ -17,9 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps an account's later transfers from waiting for a nonce: fills nonces that no transfer has, and raises the fee of
- * transactions that only use up a nonce, which are these fillers and cancellations. Clients raise the fees of payments; nobody
- * else raises these. For the desk's thread.
+ * Fills nonce gaps with self-payments, so that later transfers can be mined. It also raises the fees of these fillers
+ * and of cancellations. Only clients raise the fees of payments. Runs on the writer thread.
  */
 final class NonceGapFiller {
 
@@ -40,7 +39,7 @@ final class NonceGapFiller {
     /** Gaps seen in the last round: one that is still there in the next does not close by itself. */
     private final Map<PublicKey, Set<Long>> gapsBefore = new HashMap<>();
 
-    /** Heights at which present transactions were first seen waiting. A restart only delays a raise. */
+    /** Heights at which current transactions were first seen waiting. A restart only delays a raise. */
     private final Map<TransferId, Offer> offers = new HashMap<>();
 
     private record Offer(TransactionId transaction, long height) {}
@@ -98,7 +97,7 @@ final class NonceGapFiller {
     }
 
     private static boolean onlyUsesNonce(Transfer transfer) {
-        return transfer.kind().equals(Transfer.MEND) || transfer.isBeingCancelled();
+        return transfer.kind().equals(Transfer.GAP_FILLER) || transfer.isBeingCancelled();
     }
 
     /** Fills the gaps and raises the fees; returns what is to be delivered. */
@@ -124,7 +123,7 @@ final class NonceGapFiller {
         if (least > most) {
             LOG.log(
                     System.Logger.Level.DEBUG,
-                    "nodes ask {0} mon for transfer {1}, which offers {2}; more than {3} is not offered",
+                    "nodes require {0} mon for transfer {1}, which offers {2}; the limit is {3}",
                     asked,
                     transfer.id(),
                     transfer.highestFee(),
@@ -141,7 +140,7 @@ final class NonceGapFiller {
                     Transition.WALLET,
                     "the fee was raised to " + fee + " because the transaction was not mined"));
         } catch (VaultLockedException e) {
-            LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits for somebody who unlocks", transfer.id());
+            LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits until the vault is unlocked", transfer.id());
         } catch (VaultException e) {
             LOG.log(System.Logger.Level.WARNING, "the fee of transfer " + transfer.id() + " could not be raised", e);
         }
@@ -158,11 +157,11 @@ final class NonceGapFiller {
         for (long gap : gaps) {
             long most = most(fees, view, lane.promised(view.nextNonce()));
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(asked(fees), most)));
-            LOG.log(System.Logger.Level.WARNING, "nonce {0} of {1} is missing and is filled", gap, sender);
+            LOG.log(System.Logger.Level.WARNING, "filling nonce gap {0} of {1} with a self-payment", gap, sender);
             fillers.add(new Transition(
-                    ledger.mend(underWay.getLast(), gap, fee),
+                    ledger.fillGap(underWay.getLast(), gap, fee),
                     Transition.WALLET,
-                    "later transfers of this account wait for a nonce that none has",
+                    "fills a nonce gap that blocks later transfers of this account",
                     null));
         }
         return ledger.commitRequested(fillers);

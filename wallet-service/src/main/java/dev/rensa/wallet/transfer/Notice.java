@@ -1,6 +1,6 @@
 package dev.rensa.wallet.transfer;
 
-/** A step as it is told to whoever listens: the same whenever it is read. */
+/** An immutable event for streams and webhooks. */
 public sealed interface Notice permits TransferNotice, ReceivedNotice {
 
     /** Its place among all steps, from 1. */

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a step is: what it happened to, and the state that it came to. */
+/** The type of an event: its subject and the new state. */
 public enum NoticeType {
     TRANSFER_REQUESTED,
     TRANSFER_RESERVED,

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Open transfers by id, by each of their transactions, and in their senders' lanes. Owned by the desk's thread. */
+/** Open transfers by id, by each of their transactions, and in their senders' lanes. Owned by the writer thread. */
 final class OpenTransfers {
 
     private final Map<PublicKey, Lane> lanes = new HashMap<>();

@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 
 /**
- * What is to be paid.
+ * The content of a payment.
  *
  * @param amount at least 1 mon
  * @param validUntil last height at which it may be mined; 0 for always

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often transfers ended in which way, since the start of this process. Safe for use by several threads. */
+/** Counts ended transfers by outcome since the start of this process. Thread-safe. */
 public final class OutcomeCounts {
 
     /** A way to end. */
@@ -16,7 +16,7 @@ public final class OutcomeCounts {
         FINAL,
         /** It could never be mined. */
         FAILED,
-        /** Somebody ordered that it be not paid. */
+        /** A client cancelled it. */
         CANCELLED,
         /** Another transaction of the account used its nonce. */
         REPLACED,

@@ -3,21 +3,20 @@ package dev.rensa.wallet.transfer;
 import java.util.Objects;
 
 /**
- * Enters into the ledger what nodes said of submitted transfers. An answer may come late: by then another transaction may stand
- * in for the one that it is about, with a higher fee or to cancel the transfer. Such an answer says nothing of the present
- * transaction, which must still be brought to the nodes.
+ * Records the responses of nodes to submitted transfers. A late response may concern a transaction that was replaced
+ * meanwhile. It is ignored, because the replacement must still be submitted.
  */
 public final class Outcomes {
 
-    private final TransferWriter desk;
+    private final TransferWriter writer;
 
-    public Outcomes(TransferWriter desk) {
-        this.desk = desk;
+    public Outcomes(TransferWriter writer) {
+        this.writer = writer;
     }
 
     /** Queues a report; it is durable some time later. */
     public void enter(TransactionBroadcaster.Report report) {
-        var _ = desk.with(report.network(), ledger -> {
+        var _ = writer.with(report.network(), ledger -> {
             report.taken().forEach(transfer -> taken(ledger, transfer, report.nodes()));
             report.refused().forEach(refusal -> refused(ledger, refusal));
             ledger.commit();
@@ -32,7 +31,9 @@ public final class Outcomes {
         }
         if (current.state() == TransferState.SIGNED || current.reasonCode() != null) {
             ledger.step(
-                    current, current.submitted(ledger.now()), "taken by " + nodes + (nodes == 1 ? " node" : " nodes"));
+                    current,
+                    current.submitted(ledger.now()),
+                    "accepted by " + nodes + (nodes == 1 ? " node" : " nodes"));
         }
     }
 
@@ -41,7 +42,7 @@ public final class Outcomes {
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;
         }
-        if (refusal.forEver() && current.former().isEmpty()) {
+        if (refusal.permanent() && current.former().isEmpty()) {
             ledger.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
             // Once a reason, not once a try: the audit log must not grow while a node is full.

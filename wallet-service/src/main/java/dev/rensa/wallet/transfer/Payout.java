@@ -8,7 +8,7 @@ import dev.rensa.wallet.key.WalletId;
  *
  * @param lines how many, 1 to {@link #MAX_LINES}
  * @param total mon of all amounts and fees together
- * @param formerChain whether its network began anew since: the present chain does not hold what was paid by it
+ * @param formerChain whether its network was reset since: the current chain does not hold what was paid by it
  */
 public record Payout(
         TransferId id,

@@ -5,7 +5,7 @@ import dev.rensa.wallet.key.Account;
 import java.util.List;
 
 /**
- * A payout that a client asks for, each line checked in its form.
+ * A payout request whose lines are well-formed.
  *
  * @param orders 1 to {@link Payout#MAX_LINES}
  * @param requestHash SHA-256 of what the client sent, in hexadecimal

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where payouts rest. Every method throws {@link StoreException} when the storage fails. */
+/** Stores payouts. Every method throws {@link StoreException} when the storage fails. */
 public interface PayoutStore {
 
     /**

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Accepts many transfers as one. Safe for use by several threads. */
+/** Accepts many transfers as one. Thread-safe. */
 public final class Payouts {
 
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final PayoutStore store;
-    private final FollowUpCommands advances;
+    private final FollowUpCommands followUps;
 
-    Payouts(TransferWriter desk, PayoutStore store, FollowUpCommands advances) {
-        this.desk = desk;
+    Payouts(TransferWriter writer, PayoutStore store, FollowUpCommands followUps) {
+        this.writer = writer;
         this.store = store;
-        this.advances = advances;
+        this.followUps = followUps;
     }
 
     /**
@@ -37,16 +37,16 @@ public final class Payouts {
     }
 
     private CompletionStage<Accepted> ask(PayoutRequest request, AccountView view) {
-        return desk.with(request.network(), ledger -> accept(ledger, request, view));
+        return writer.with(request.network(), ledger -> accept(ledger, request, view));
     }
 
-    /** Whether a payout of this name was accepted before: then it is answered, and not judged anew. */
+    /** Whether a payout of this name was accepted before: then it is answered, and not judged again. */
     public boolean isRepeated(BlockHash network, WalletId wallet, String idempotencyKey) {
         return store.findByIdempotencyKey(network, wallet, idempotencyKey).isPresent();
     }
 
     /**
-     * The answer to a request.
+     * The result of an accepted request.
      *
      * @param replayed whether the same request was accepted before
      */
@@ -60,15 +60,15 @@ public final class Payouts {
                 throw new TransferRefusedException(
                         TransferRefusedException.KEY_REUSED,
                         "this Idempotency-Key was used for another payout, "
-                                + earlier.get().id() + ": use a fresh key for a new one");
+                                + earlier.get().id() + ": use a new key for a new one");
             }
             if (earlier.get().formerChain()) {
                 throw new TransferRefusedException(
                         TransferRefusedException.KEY_REUSED,
                         "this Idempotency-Key was used for payout "
                                 + earlier.get().id()
-                                + ", which was under way when the network began anew. Look at its lines, and use a fresh"
-                                + " key for those that are still to be paid");
+                                + ", which was open when the network was reset. Check its lines, and use a new key for "
+                                + "the unpaid ones");
             }
             return new Accepted(earlier.get(), true);
         }
@@ -85,7 +85,7 @@ public final class Payouts {
                 Funds.cost(request.orders()),
                 false);
         ledger.commitPayout(store, payout, transitions(requested, payout, request.actor()));
-        advances.later(request.network(), requested);
+        followUps.later(request.network(), requested);
         return new Accepted(payout, false);
     }
 

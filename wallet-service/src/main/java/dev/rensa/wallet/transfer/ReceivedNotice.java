@@ -5,7 +5,7 @@ import dev.rensa.wallet.received.ReceivedPayment;
 /**
  * A step of a received payment.
  *
- * @param payment as it stood behind this step
+ * @param payment as it stood after this step
  */
 public record ReceivedNotice(long sequence, long atMillis, ReceivedPayment payment) implements Notice {
 

@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.io.Serial;
 
-/** The storage does not take one of the rows that were to be written together: none of them was written. */
+/** The database rejected one row of a batch. Nothing was written. */
 public final class RejectedRowException extends StoreException {
 
     @Serial

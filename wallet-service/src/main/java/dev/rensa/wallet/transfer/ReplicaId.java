@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.util.UUID;
 
-/** Name of one life of a wallet process: whoever lost its lease comes back under another one. */
+/** Identifies a process for the duration of one lease. A process that loses its lease rejoins with a new id. */
 public record ReplicaId(String value) {
 
     static ReplicaId fresh() {

@@ -10,10 +10,10 @@ public final class RequestTakenException extends RuntimeException {
 
     /** An approval was refused, or became a transfer, at the same moment. */
     public RequestTakenException() {
-        super("somebody decided about this approval at the same moment: ask again");
+        super("another request decided this approval at the same time: try again");
     }
 
     public RequestTakenException(Throwable cause) {
-        super("another replica accepted a request of this Idempotency-Key at the same moment: ask again", cause);
+        super("another replica accepted a request with this Idempotency-Key at the same time: try " + "again", cause);
     }
 }

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What is special behind a restored backup: transfers that were not signed in it are held, because the wallet that the backup
- * is of may have paid them since. Safe for use by several threads.
+ * Handles the unsigned transfers of a restored backup. They are held, because the original wallet may have paid them
+ * since. Thread-safe.
  */
 public final class Restoration {
 
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final Tracker tracker;
-    private final FollowUpCommands advances;
+    private final FollowUpCommands followUps;
 
-    Restoration(TransferWriter desk, Tracker tracker, FollowUpCommands advances) {
-        this.advances = advances;
-        this.desk = desk;
+    Restoration(TransferWriter writer, Tracker tracker, FollowUpCommands followUps) {
+        this.followUps = followUps;
+        this.writer = writer;
         this.tracker = tracker;
     }
 
@@ -36,20 +36,20 @@ public final class Restoration {
     }
 
     /**
-     * Replaces what is in the store while nothing else writes, and begins anew from there.
+     * Replaces the stored data while nothing else writes, and reloads the state.
      *
      * @throws IOException as the work does
      */
     public <T> T replace(Replacement<T> work) throws IOException {
-        return tracker.between(() -> desk.exclusively(() -> work.replace(() -> {
-            desk.heartbeat().beat();
+        return tracker.between(() -> writer.exclusively(() -> work.replace(() -> {
+            writer.heartbeat().beat();
             tracker.heartbeat().beat();
         })));
     }
 
     /** Senders of held transfers. */
     public CompletionStage<List<PublicKey>> senders(BlockHash network) {
-        return desk.with(
+        return writer.with(
                 network,
                 ledger -> ledger.open().stream()
                         .filter(Transfer::isHeld)
@@ -68,21 +68,21 @@ public final class Restoration {
     public record Released(int released, int held) {}
 
     /**
-     * Lets held transfers go on, for somebody who knows that the other wallet is stopped. Those of an account stay held while
-     * nodes have transactions of it that are not ours, and until this wallet has looked through the chain up to the block
-     * that the node speaks of: either may hold the payment.
+     * Releases held transfers once the original wallet is stopped. An account stays held while nodes have unknown
+     * transactions from it, or until this wallet has read the chain up to the node's tip. Either could contain the
+     * payment.
      *
      * @param views the accounts of {@link #senders} as a node sees them
      */
     public CompletionStage<Released> release(BlockHash network, Map<PublicKey, AccountView> views, String actor) {
-        return desk.with(network, ledger -> {
+        return writer.with(network, ledger -> {
             List<Transfer> released = new ArrayList<>();
             int held = 0;
             for (Transfer transfer :
                     ledger.open().stream().filter(Transfer::isHeld).toList()) {
                 AccountView view = views.get(transfer.sender());
                 if (view == null
-                        || ledger.takenOver().isUnsearched(transfer)
+                        || ledger.unchecked().isUnsearched(transfer)
                         || !tracker.hasFollowed(network, view)
                         || ledger.lane(transfer.sender()).hasForeignPending(view)) {
                     held++;
@@ -92,11 +92,11 @@ public final class Restoration {
                             transfer,
                             transfer.released(ledger.now()),
                             actor,
-                            "released: the wallet that the backup is of is stopped and did not pay it"));
+                            "released: the original wallet is stopped and did not pay it"));
                 }
             }
             ledger.commit();
-            advances.later(network, released);
+            followUps.later(network, released);
             return new Released(released.size(), held);
         });
     }

@@ -25,7 +25,7 @@ public final class Signer {
     Transaction sign(Transfer transfer, Order order) {
         byte[] auxiliary = new byte[AUXILIARY_RANDOMNESS_BYTES];
         random.nextBytes(auxiliary);
-        long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer is signed behind its reservation");
+        long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer needs a nonce before it is signed");
         TransferBody body = TransferBody.of(
                         Genesis.networkId(transfer.network()),
                         transfer.sender(),

@@ -19,36 +19,38 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Looks after transfers that do not move by themselves: takes up again what a stop of the wallet interrupted, brings
- * transactions again that a node lost, unblocks accounts, and ends what can never be mined. For one thread.
+ * Handles transfers that make no progress. It resumes interrupted work, resubmits lost transactions, fills nonce gaps,
+ * and ends transfers that can never be mined. Not thread-safe.
  */
 final class StalledTransferCheck {
 
-    /** Senders in a row whose account the node does not tell, behind which it is taken for lost. */
+    /** The node counts as unavailable after this many account requests fail in a row. */
     private static final int MAX_UNANSWERED = 3;
 
-    private final TransferWriter desk;
-    private final Consumer<List<Transfer>> courier;
+    private final TransferWriter writer;
+    private final Consumer<List<Transfer>> broadcaster;
     private final int confirmations;
     private final Heartbeat heartbeat;
     private final FailureLog failures = new FailureLog(StalledTransferCheck.class);
 
-    /** Heights at which nonces were first seen used by others. Counted anew after a restart, which only delays an end. */
+    /**
+     * Heights at which nonces were first seen used by others. Counted again after a restart, which only delays an end.
+     */
     private final Map<TransferId, Long> displacedAt = new HashMap<>();
 
-    private final NonceGapFiller unblocker = new NonceGapFiller();
+    private final NonceGapFiller gapFiller = new NonceGapFiller();
 
     StalledTransferCheck(
-            TransferWriter desk, Consumer<List<Transfer>> courier, int confirmations, Heartbeat heartbeat) {
-        this.desk = desk;
-        this.courier = courier;
+            TransferWriter writer, Consumer<List<Transfer>> broadcaster, int confirmations, Heartbeat heartbeat) {
+        this.writer = writer;
+        this.broadcaster = broadcaster;
         this.confirmations = confirmations;
         this.heartbeat = heartbeat;
     }
 
     /** Looks after every lane that has open transfers. A lane that fails is left to the next round and stops no other. */
     void lookAfter(Network network, ChainReader chain, ChainFollower follower) {
-        List<PublicKey> senders = WriterReplies.await(desk.with(network.hash(), Ledger::busySenders));
+        List<PublicKey> senders = WriterReplies.await(writer.with(network.hash(), Ledger::busySenders));
         int unanswered = 0;
         for (PublicKey sender : senders) {
             heartbeat.beat();
@@ -64,20 +66,19 @@ final class StalledTransferCheck {
                     throw e;
                 }
             } catch (RuntimeException e) {
-                failures.log(
-                        "the transfers of " + sender + " could not be looked after; the next round tries again", e);
+                failures.log("could not check the transfers of " + sender + "; retrying in the next round", e);
             }
         }
-        Set<TransferId> open = WriterReplies.await(desk.with(network.hash(), Ledger::openIds));
+        Set<TransferId> open = WriterReplies.await(writer.with(network.hash(), Ledger::openIds));
         displacedAt.keySet().retainAll(open);
-        unblocker.retain(senders, open);
+        gapFiller.retain(senders, open);
     }
 
     private void lookAfter(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
         AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
         List<Transfer> displaced = new ArrayList<>();
-        courier.accept(WriterReplies.await(
-                desk.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
+        broadcaster.accept(WriterReplies.await(
+                writer.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
         unblock(network, chain, sender, view);
         displaced.forEach(transfer -> conclude(network, chain, transfer));
     }
@@ -85,18 +86,18 @@ final class StalledTransferCheck {
     /** Nodes are asked for their fees only where something is to be paid. */
     private void unblock(Network network, ChainReader chain, PublicKey sender, AccountView view) {
         NonceGapFiller.Blockage blockage = WriterReplies.await(
-                desk.with(network.hash(), ledger -> unblocker.find(ledger.lane(sender), sender, view)));
+                writer.with(network.hash(), ledger -> gapFiller.find(ledger.lane(sender), sender, view)));
         if (!blockage.isNone()) {
             FeesView fees = chain.fees();
-            courier.accept(WriterReplies.await(
-                    desk.with(network.hash(), ledger -> unblocker.unblock(ledger, sender, view, blockage, fees))));
+            broadcaster.accept(WriterReplies.await(
+                    writer.with(network.hash(), ledger -> gapFiller.unblock(ledger, sender, view, blockage, fees))));
         }
     }
 
     /** Asks once more before a transfer is given up: a payment that is on the chain must never be called replaced. */
     private void conclude(Network network, ChainReader chain, Transfer displaced) {
-        Optional<Place> place = Place.of(displaced, chain);
-        WriterReplies.await(desk.with(network.hash(), ledger -> {
+        Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
+        WriterReplies.await(writer.with(network.hash(), ledger -> {
             Transfer current = ledger.current(displaced.id());
             // What was changed meanwhile has a transaction that the node was not asked about: the next round asks.
             if (current != null && current.version() == displaced.version()) {
@@ -108,7 +109,7 @@ final class StalledTransferCheck {
         }));
     }
 
-    private static void conclude(Ledger ledger, Transfer transfer, Optional<Place> place) {
+    private static void conclude(Ledger ledger, Transfer transfer, Optional<MinedPosition> place) {
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
             BlockEntry.mined(ledger, transfer, place.get().transaction(), found.height(), found.hash());
@@ -123,12 +124,12 @@ final class StalledTransferCheck {
                     transfer,
                     TransferState.REPLACED,
                     "nonce-used",
-                    "another transaction of this account, not made by this wallet, used nonce " + transfer.nonce()
-                            + ": somebody else holds the same key; ask again for this transfer");
+                    "a transaction that this wallet did not create used nonce " + transfer.nonce()
+                            + ", so somebody else holds the same key: request this transfer again");
         }
     }
 
-    /** On the desk's thread. */
+    /** On the writer thread. */
     private List<Transfer> lane(
             Ledger ledger, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
         Lane lane = ledger.lane(sender);
@@ -139,7 +140,7 @@ final class StalledTransferCheck {
         if (follower.hasFollowed(view.height(), view.block())) {
             lane.underWay().forEach(transfer -> endDead(ledger, transfer, view, displaced));
             lane.waiting().stream()
-                    .filter(transfer -> transfer.isHeld() && !ledger.takenOver().isUnsearched(transfer))
+                    .filter(transfer -> transfer.isHeld() && !ledger.unchecked().isUnsearched(transfer))
                     .forEach(transfer -> endUnpaid(ledger, transfer, view));
             ledger.commit();
         }
@@ -185,7 +186,7 @@ final class StalledTransferCheck {
                         transfer,
                         TransferState.EXPIRED,
                         "expired",
-                        "it was valid up to height " + validUntil + "; the chain stands at " + view.height());
+                        "it was valid up to height " + validUntil + "; the chain is at height " + view.height());
             }
             return;
         }

@@ -10,20 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares transfers with the chain that came from another replica, or whose blocks this one followed before it went on from
- * another one's list: the other one may have died before it saw the latest blocks, or slept through a reorganisation. For one
- * thread.
+ * Checks transfers against the chain after a takeover from another replica. That replica may have missed the latest
+ * blocks or a reorganisation. Not thread-safe.
  */
 final class TakeoverCheck {
 
     /** Transfers a round, so that a round ends. */
     private static final int MAX_A_ROUND = 500;
 
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final Heartbeat heartbeat;
 
-    TakeoverCheck(TransferWriter desk, Heartbeat heartbeat) {
-        this.desk = desk;
+    TakeoverCheck(TransferWriter writer, Heartbeat heartbeat) {
+        this.writer = writer;
         this.heartbeat = heartbeat;
     }
 
@@ -33,26 +32,26 @@ final class TakeoverCheck {
      */
     void compare(Network network, ChainReader chain, ChainFollower follower) {
         List<Transfer> adopted = WriterReplies.await(
-                desk.with(network.hash(), ledger -> ledger.takenOver().unconfirmed()));
+                writer.with(network.hash(), ledger -> ledger.unchecked().unconfirmed()));
         for (Transfer transfer : adopted.subList(0, Math.min(adopted.size(), MAX_A_ROUND))) {
             heartbeat.beat();
-            Optional<Place> place = place(transfer, chain);
+            Optional<MinedPosition> place = place(transfer, chain);
             if (place.isPresent()
                     && !follower.stands(
                             place.get().position().height(),
                             place.get().position().hash())) {
                 continue;
             }
-            WriterReplies.await(desk.with(network.hash(), ledger -> {
+            WriterReplies.await(writer.with(network.hash(), ledger -> {
                 enter(ledger, transfer, place);
-                ledger.takenOver().remove(transfer);
+                ledger.unchecked().remove(transfer);
                 ledger.commit();
                 return true;
             }));
         }
     }
 
-    private static Optional<Place> place(Transfer transfer, ChainReader chain) {
+    private static Optional<MinedPosition> place(Transfer transfer, ChainReader chain) {
         Long height = transfer.height();
         BlockHash block = transfer.block();
         Transaction transaction = transfer.transaction();
@@ -60,17 +59,17 @@ final class TakeoverCheck {
                 && block != null
                 && transaction != null
                 && chain.hashAt(height).filter(block::equals).isPresent()) {
-            return Optional.of(new Place(transaction, new Node.BlockPosition(height, block)));
+            return Optional.of(new MinedPosition(transaction, new Node.BlockPosition(height, block)));
         }
         try {
-            return Place.of(transfer, chain);
+            return MinedPosition.of(transfer, chain);
         } catch (UnknownHistoryException e) {
-            // It is under way until a node can tell: the caretaker asks again before it is given up.
+            // It stays open until a node can answer. StalledTransferCheck asks again before ending it.
             return Optional.empty();
         }
     }
 
-    private static void enter(Ledger ledger, Transfer seen, Optional<Place> place) {
+    private static void enter(Ledger ledger, Transfer seen, Optional<MinedPosition> place) {
         Transfer current = ledger.current(seen.id());
         if (current == null || current.version() != seen.version()) {
             return;

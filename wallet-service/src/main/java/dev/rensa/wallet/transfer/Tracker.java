@@ -18,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps open transfers in step with the chain, round by round. For one thread. */
+/** Keeps open transfers in step with the chain, round by round. Not thread-safe. */
 public final class Tracker {
 
     private static final System.Logger LOG = System.getLogger(Tracker.class.getName());
@@ -26,10 +26,10 @@ public final class Tracker {
     private final Nodes nodes;
     private final TransferStore store;
     private final ReceivedStore received;
-    private final TransferWriter desk;
+    private final TransferWriter writer;
     private final Clock clock;
     private final Settings settings;
-    private final Consumer<List<Transfer>> courier;
+    private final Consumer<List<Transfer>> broadcaster;
     private final Heartbeat heartbeat;
     private final HeldSearch search;
     private final FailureLog heldFailures = new FailureLog(HeldSearch.class);
@@ -39,7 +39,7 @@ public final class Tracker {
     private final ReentrantLock rounds = new ReentrantLock();
 
     private volatile @Nullable ChainFollower follower;
-    private @Nullable StalledTransferCheck caretaker;
+    private @Nullable StalledTransferCheck stalledCheck;
     private @Nullable HistorySearch history;
     private long caredAtMillis;
     private volatile long height = -1;
@@ -47,25 +47,25 @@ public final class Tracker {
     /**
      * Makes a tracker; {@link #round()} drives it.
      *
-     * @param courier takes signed transfers to the nodes; must not block
+     * @param broadcaster takes signed transfers to the nodes; must not block
      */
     public Tracker(
             Nodes nodes,
             TransferStore store,
             ReceivedStore received,
-            TransferWriter desk,
+            TransferWriter writer,
             Clock clock,
             Settings settings,
-            Consumer<List<Transfer>> courier) {
+            Consumer<List<Transfer>> broadcaster) {
         this.nodes = nodes;
         this.store = store;
         this.received = received;
-        this.desk = desk;
+        this.writer = writer;
         this.clock = clock;
         this.settings = settings;
-        this.courier = courier;
+        this.broadcaster = broadcaster;
         this.heartbeat = new Heartbeat(clock);
-        this.search = new HeldSearch(desk, store, heartbeat);
+        this.search = new HeldSearch(writer, store, heartbeat);
     }
 
     /**
@@ -94,14 +94,14 @@ public final class Tracker {
         T run() throws IOException;
     }
 
-    /** Does something between two rounds; the next one begins anew from the store. */
+    /** Does something between two rounds; the next one starts again from the store. */
     <T> T between(Work<T> work) throws IOException {
         rounds.lock();
         try {
             return work.run();
         } finally {
             follower = null;
-            caretaker = null;
+            stalledCheck = null;
             height = -1;
             rounds.unlock();
         }
@@ -127,7 +127,7 @@ public final class Tracker {
                 | WriterTimeoutException
                 | RejectedExecutionException
                 | IllegalStateException e) {
-            LOG.log(System.Logger.Level.WARNING, "a round of tracking failed and begins anew from the store", e);
+            LOG.log(System.Logger.Level.WARNING, "a tracking round failed; reloading the state from the database", e);
             follower = null;
         }
     }
@@ -139,14 +139,14 @@ public final class Tracker {
         if (!onChain) {
             return;
         }
-        if (desk.isShared()) {
-            new TakeoverCheck(desk, heartbeat).compare(network, chain, current);
+        if (writer.isShared()) {
+            new TakeoverCheck(writer, heartbeat).compare(network, chain, current);
             searchForHeld(network, chain, current);
         }
         long now = clock.millis();
         if (now - caredAtMillis >= settings.resubmitInterval().toMillis()) {
             caredAtMillis = now;
-            caretakerOf(network).lookAfter(network, chain, current);
+            stalledCheckOf(network).lookAfter(network, chain, current);
         }
         searchHistory(network, chain, current);
     }
@@ -166,14 +166,14 @@ public final class Tracker {
         ChainFollower current = follower;
         if (current == null || !current.network().equals(network.hash())) {
             current = new ChainFollower(
-                    network, store, received, desk, network.confirmations(settings.confirmations()), heartbeat);
+                    network, store, received, writer, network.confirmations(settings.confirmations()), heartbeat);
             // It goes on from the written list, which need not be the one that the lanes in memory were followed on.
-            WriterReplies.await(desk.with(network.hash(), ledger -> {
+            WriterReplies.await(writer.with(network.hash(), ledger -> {
                 ledger.doubtAll();
                 return true;
             }));
             follower = current;
-            caretaker = null;
+            stalledCheck = null;
             history = null;
         }
         return current;
@@ -183,7 +183,7 @@ public final class Tracker {
         try {
             search.goOn(network.hash(), chain, current);
         } catch (UnknownHistoryException e) {
-            heldFailures.log("transfers that a backup held stay held: " + e.getMessage());
+            heldFailures.log("restored transfers remain on hold: " + e.getMessage());
         }
     }
 
@@ -192,7 +192,7 @@ public final class Tracker {
         HistorySearch older = history;
         if (older == null) {
             older = new HistorySearch(
-                    network, store, received, desk, network.confirmations(settings.confirmations()), heartbeat);
+                    network, store, received, writer, network.confirmations(settings.confirmations()), heartbeat);
             history = older;
         }
         try {
@@ -202,16 +202,16 @@ public final class Tracker {
         } catch (UnknownHistoryException e) {
             searchFailures.log("the search in older blocks waits: " + e.getMessage());
         } catch (RuntimeException e) {
-            searchFailures.log("older blocks could not be looked through; the next round tries again", e);
+            searchFailures.log("could not search older blocks; retrying in the next round", e);
         }
     }
 
-    private StalledTransferCheck caretakerOf(Network network) {
-        StalledTransferCheck current = caretaker;
+    private StalledTransferCheck stalledCheckOf(Network network) {
+        StalledTransferCheck current = stalledCheck;
         if (current == null) {
-            current =
-                    new StalledTransferCheck(desk, courier, network.confirmations(settings.confirmations()), heartbeat);
-            caretaker = current;
+            current = new StalledTransferCheck(
+                    writer, broadcaster, network.confirmations(settings.confirmations()), heartbeat);
+            stalledCheck = current;
         }
         return current;
     }

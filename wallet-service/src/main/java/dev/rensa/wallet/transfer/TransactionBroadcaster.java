@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes signed transfers to several nodes and reports what they said. What it drops or loses, the {@link StalledTransferCheck} brings
- * again: handing a transaction in twice is harmless.
+ * Submits signed transfers to several nodes and reports their responses. {@link StalledTransferCheck} resubmits dropped
+ * ones, which is harmless.
  */
 public final class TransactionBroadcaster implements AutoCloseable {
 
-    /** Transfers that may wait here; later ones are left to the caretaker. */
+    /** Size of the queue. {@link StalledTransferCheck} submits transfers that do not fit. */
     private static final int MAX_QUEUE = 50_000;
 
     private static final Duration STOP = Duration.ofSeconds(10);
@@ -39,7 +39,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-    /** Refusals that no waiting mends. */
+    /** Rejections that are permanent. */
     private static final Set<String> FOR_EVER = EnumSet.of(
                     RejectionReason.MALFORMED,
                     RejectionReason.TRAILING_BYTES,
@@ -63,18 +63,18 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
     private final WorkLoop loop;
 
-    /** Owned by the courier's thread. */
+    /** Owned by the broadcaster thread. */
     private long submittedNanos = System.nanoTime() - GATHER_NANOS;
 
     /**
-     * Starts the courier.
+     * Starts the broadcaster.
      *
      * @param reports takes what the nodes said; must not block for long
      */
     public TransactionBroadcaster(Nodes nodes, Consumer<Report> reports) {
         this.nodes = nodes;
         this.reports = reports;
-        this.loop = new WorkLoop("transfer-courier", AFTER_FAILURE, STOP, this::work);
+        this.loop = new WorkLoop("transfer-broadcaster", AFTER_FAILURE, STOP, this::work);
         loop.start();
     }
 
@@ -82,7 +82,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
     public void deliver(List<Transfer> signed) {
         for (Transfer transfer : signed) {
             if (!queue.offer(transfer)) {
-                LOG.log(System.Logger.Level.DEBUG, "the courier is busy; the caretaker brings the rest");
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "the broadcast queue is full; the remaining transfers are submitted later");
                 return;
             }
         }
@@ -174,7 +176,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     /**
      * A transfer that no node took.
      *
-     * @param forEver whether no waiting mends it
+     * @param permanent whether the rejection is permanent
      */
-    public record Refusal(Transfer transfer, String code, String detail, boolean forEver) {}
+    public record Refusal(Transfer transfer, String code, String detail, boolean permanent) {}
 }

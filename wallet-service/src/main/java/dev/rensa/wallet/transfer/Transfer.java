@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transfer as it stands. Each step makes a new one with the next version.
+ * The immutable state of a transfer. Each step creates the next version.
  *
  * @param network block 0's hash of the network that it is for
  * @param account index of the sender in its wallet
- * @param kind {@link #PAYMENT} or {@link #MEND}
+ * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
  * @param idempotencyKey what the client named it, if it did
  * @param requestHash SHA-256 of the request, in hexadecimal: tells a repeated request from another one
  * @param version steps so far, from 0
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param height of the canonical block that holds it, when mined
  * @param block that block's hash
  * @param reasonCode why it ended, or why it waits
- * @param chain 0 for the present chain of the network; below 0 for one that ended on a chain which the network left when it
- *     began anew
+ * @param chain 0 for the current chain of the network; below 0 for one that ended on a chain which the network left
+ *     when it was reset
  */
 public record Transfer(
         TransferId id,
@@ -54,12 +54,12 @@ public record Transfer(
     public static final String PAYMENT = "payment";
 
     /** One mon from the sender to itself, to fill a nonce that others wait for. */
-    public static final String MEND = "mend";
+    public static final String GAP_FILLER = "mend";
 
     /** Reason of one that a backup held unsigned: whether it was paid since is not known. */
     public static final String RESTORED = "restored";
 
-    /** Reason of one that was open when its network began anew. */
+    /** Reason of one that was open when its network was reset. */
     public static final String NETWORK_RESET = "network-reset";
 
     /** A fresh one, as it was asked for. */
@@ -141,12 +141,12 @@ public record Transfer(
         return transaction != null && !isPaidBy(transaction);
     }
 
-    /** Whether it ended with a chain that its network left: the present one holds nothing of it. */
+    /** Whether it ended with a chain that its network left: the current one holds nothing of it. */
     public boolean isOfFormerChain() {
         return chain < 0 || NETWORK_RESET.equals(reasonCode);
     }
 
-    /** All its transactions, the present one first. */
+    /** All its transactions, the current one first. */
     List<Transaction> transactions() {
         List<Transaction> all = new ArrayList<>();
         if (transaction != null) {
@@ -170,7 +170,7 @@ public record Transfer(
         return copy(TransferState.RESERVED, version + 1, now, reservedNonce, null, former, null, null, null, null);
     }
 
-    /** Signed, for the first time or with another transaction in the place of the present one. */
+    /** Signed, for the first time or with another transaction in the place of the current one. */
     Transfer signed(Transaction signed, long now) {
         return copy(TransferState.SIGNED, version + 1, now, nonce, signed, superseding(signed), null, null, null, null);
     }

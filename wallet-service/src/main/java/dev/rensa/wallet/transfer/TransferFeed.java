@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All steps of all transfers and received payments in the order of their commits: behind a number that was seen, none below it appears any more,
- * however many processes write. Every method throws {@link StoreException} when the storage fails.
+ * All events in commit order. Once a number is visible, no lower one appears, even with several writers. Every method
+ * throws {@link StoreException} when the storage fails.
  */
 public interface TransferFeed {
 

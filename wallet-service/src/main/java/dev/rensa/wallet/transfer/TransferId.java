@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * Name of a transfer. Names of later transfers are greater, so that their order is the order of their making.
+ * The id of a transfer. Ids sort in the order of creation.
  *
  * @param value 32 lower-case hexadecimal digits: 48 bits of milliseconds, 16 bits of a counter, 64 random bits
  */
@@ -20,7 +20,7 @@ public record TransferId(String value) implements Comparable<TransferId> {
         return value;
     }
 
-    /** Makes names. For one thread. */
+    /** Makes names. Not thread-safe. */
     static final class Source {
         private static final int COUNTER_BITS = 16;
 

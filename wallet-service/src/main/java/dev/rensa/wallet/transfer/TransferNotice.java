@@ -6,7 +6,7 @@ import dev.rensa.wallet.key.WalletId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a transfer with what never changes of it: the same whenever it is read.
+ * An event of a transfer, with the transfer's immutable fields.
  *
  * @param sequence its place among all steps, from 1
  */

@@ -23,7 +23,7 @@ public final class TransferRefusedException extends RuntimeException {
     /** Another replica has this sender's lane. */
     public static final String HELD_ELSEWHERE = "held-elsewhere";
 
-    /** Whoever approved it, or somebody else, refused it before it was accepted. */
+    /** Its approval was refused before the transfer was accepted. */
     public static final String NOT_APPROVED = "decided";
 
     @Serial

@@ -5,7 +5,7 @@ import dev.rensa.wallet.key.Account;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks for, checked in its form.
+ * A well-formed transfer request.
  *
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
  * @param actor who asks, for the audit log

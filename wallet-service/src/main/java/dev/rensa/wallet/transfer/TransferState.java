@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.util.Locale;
 
-/** Where a transfer stands. */
+/** The state of a transfer. */
 public enum TransferState {
     /** Accepted: the promise is durable. */
     REQUESTED,

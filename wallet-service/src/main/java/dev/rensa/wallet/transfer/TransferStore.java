@@ -12,17 +12,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where transfers rest. A write is durable when the call returns, and whole or not there at all; it throws
- * {@link LostLeaseException}, and writes nothing, when its replica is no longer alive. Writes of a process come from one
- * thread, reads from several. Every method throws {@link StoreException} when the storage fails.
+ * Stores transfers. Writes are atomic, and durable on return. They throw {@link LostLeaseException} if the replica's
+ * lease has expired. One thread per process writes, and several read. Every method throws {@link StoreException} when
+ * the storage fails.
  */
 public interface TransferStore {
 
     /** Followed blocks that are kept a network: what a node's own limit on reorganisations allows to be undone. */
     int MAX_FOLLOWED_BLOCKS = 10_000;
 
-    /** In place of a fork's height: the network began anew, and nothing that was followed before is on its chain. */
-    long BEGAN_ANEW = -1;
+    /** In place of a fork's height: the network was reset, and nothing that was followed before is on its chain. */
+    long CHAIN_RESET = -1;
 
     /** Whether an approval may become a transfer: it is approved, and became none yet. */
     boolean isApproved(String approval);
@@ -37,10 +37,10 @@ public interface TransferStore {
     void record(ReplicaId replica, List<Transition> transitions);
 
     /**
-     * Writes what blocks brought: forgets followed blocks above the fork, adds new ones, and records the steps; all or
-     * none. Received payments of blocks above the fork that are not connected again are orphaned.
+     * Atomically replaces the followed blocks above the fork and records the steps. Received payments in abandoned
+     * blocks are undone.
      *
-     * @param forkHeight of the highest block that stays; {@link #BEGAN_ANEW} if the network did
+     * @param forkHeight of the highest block that stays; {@link #CHAIN_RESET} if the network did
      * @param connected 1 to 50
      * @param bestWork most cumulative work ever seen of this network
      */
@@ -54,19 +54,18 @@ public interface TransferStore {
             List<Transition> transitions);
 
     /**
-     * Writes what older blocks were found to have paid, and how far the search came; all or none. What was deep enough long
-     * ago is told to nobody.
+     * Atomically writes payments from older blocks and the progress of the search. Final payments cause no events.
      *
      * @param tipHeight height of the last block followed
-     * @param progress is forgotten when it is over; if another search was asked for meanwhile, that one begins anew
+     * @param progress is forgotten when it is over; if another search was asked for meanwhile, that one starts again
      */
     void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress);
 
     Optional<Transfer> find(TransferId id);
 
     /**
-     * The transfers of a wallet that these keys stand for, in no order, without those of keys that stand for none. Once the
-     * network began anew, a key stands no more for what was paid before.
+     * The transfers of a wallet with these keys, in no order. Keys of payments from before a network reset match
+     * nothing.
      */
     List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys);
 
@@ -82,7 +81,7 @@ public interface TransferStore {
     /** Mon promised by a sender's open transfers that the account at this nonce has not paid yet. */
     long promised(BlockHash network, PublicKey sender, long chainNextNonce);
 
-    /** Senders of transfers that ended unmined although their bytes may have left the house. */
+    /** Senders of transfers that ended unmined although their transactions may have been sent. */
     List<PublicKey> endedSenders(BlockHash network);
 
     /** Such a transfer by its transaction. */
@@ -105,7 +104,7 @@ public interface TransferStore {
     /** The followed blocks of a network, ascending. */
     List<FollowedBlock> followed(BlockHash network);
 
-    /** Height behind which blocks may pay transfers that a backup held; 0 where nothing was restored. */
+    /** Height after which blocks may pay transfers that a backup held; 0 where nothing was restored. */
     long heldFrom(BlockHash network);
 
     /** Most work ever seen of a network, zero when it is new. */

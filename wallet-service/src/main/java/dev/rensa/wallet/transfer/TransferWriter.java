@@ -25,10 +25,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one writer of transfers. Requests from any number of threads queue here; the desk's thread takes all that wait, up
- * to {@link #MAX_BATCH}, gives each its nonce and its signature, and makes all of it durable in one commit, behind which
- * answers and bytes leave. That is what lets a thousand concurrent requests share an fsync, and hands out nonces without a
- * lock.
+ * The only writer of transfers. Its thread takes up to {@link #MAX_BATCH} queued requests, assigns nonces, signs, and
+ * commits them together. Responses and transactions leave after the commit. Concurrent requests thus share one fsync,
+ * and nonces need no lock.
  */
 public final class TransferWriter implements AutoCloseable {
 
@@ -55,19 +54,19 @@ public final class TransferWriter implements AutoCloseable {
     private final Signer signer;
     private final TransferId.Source ids;
     private final Clock clock;
-    private final Consumer<List<Transfer>> courier;
+    private final Consumer<List<Transfer>> broadcaster;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
     private final WorkLoop loop;
     private final Heartbeat heartbeat;
 
-    /** Set before the queue is emptied for the last time: whoever comes later fails his own command. */
+    /** Set before the queue is drained for the last time. Later callers fail their own commands. */
     private volatile boolean ended;
 
     private volatile int openCount;
     private final LongAdder acceptedCount = new LongAdder();
-    private final OutcomeCounts endings = new OutcomeCounts();
+    private final OutcomeCounts outcomeCounts = new OutcomeCounts();
 
-    /** Owned by the desk's thread; absent before the first command and after a failure of the storage. */
+    /** Owned by the writer thread; absent before the first command and after a failure of the storage. */
     private @Nullable Ledger ledger;
 
     /** The name under which the last ledger was loaded; the next one is loaded under another. */
@@ -77,10 +76,10 @@ public final class TransferWriter implements AutoCloseable {
     private long lookedMillis;
 
     /**
-     * Opens the desk.
+     * Starts the writer thread.
      *
      * @param lease how long this process may be silent before others take its lanes
-     * @param courier takes signed transfers to the nodes; must not block
+     * @param broadcaster takes signed transfers to the nodes; must not block
      */
     public TransferWriter(
             TransferStore store,
@@ -89,16 +88,16 @@ public final class TransferWriter implements AutoCloseable {
             Signer signer,
             SecureRandom random,
             Clock clock,
-            Consumer<List<Transfer>> courier) {
+            Consumer<List<Transfer>> broadcaster) {
         this.store = store;
         this.lanes = lanes;
         this.lease = lease;
         this.signer = signer;
         this.ids = new TransferId.Source(random);
         this.clock = clock;
-        this.courier = courier;
+        this.broadcaster = broadcaster;
         this.heartbeat = new Heartbeat(clock);
-        this.loop = new WorkLoop("transfer-desk", AFTER_FAILURE, STOP, this::turn, this::end);
+        this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::turn, this::end);
         loop.start();
     }
 
@@ -114,7 +113,7 @@ public final class TransferWriter implements AutoCloseable {
         return answer;
     }
 
-    /** Open transfers of the present network. */
+    /** Open transfers of the current network. */
     public int openCount() {
         return openCount;
     }
@@ -125,8 +124,8 @@ public final class TransferWriter implements AutoCloseable {
     }
 
     /** How transfers ended that this process followed. */
-    public OutcomeCounts endings() {
-        return endings;
+    public OutcomeCounts outcomeCounts() {
+        return outcomeCounts;
     }
 
     /** Whether other processes may serve the same transfers. */
@@ -134,12 +133,12 @@ public final class TransferWriter implements AutoCloseable {
         return lanes.isShared();
     }
 
-    /** Beats at least every second while the desk's thread works. */
+    /** Beats at least every second while the writer thread works. */
     public Heartbeat heartbeat() {
         return heartbeat;
     }
 
-    /** Runs something on the desk's thread, with the ledger of that network. */
+    /** Runs something on the writer thread, with the ledger of that network. */
     <T> CompletableFuture<T> with(BlockHash network, Function<Ledger, T> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         put(new WriterCommand.Task<>(network, work, answer));
@@ -147,8 +146,8 @@ public final class TransferWriter implements AutoCloseable {
     }
 
     /**
-     * Runs something on the desk's thread that replaces what is in the store, and forgets what is in memory. However long it
-     * takes, the answer is waited for: it is never left open whether it was done.
+     * Runs something on the writer thread that replaces what is in the store, and forgets what is in memory. However
+     * long it takes, the answer is waited for: it is never left open whether it was done.
      *
      * @throws IOException as the work does
      */
@@ -159,17 +158,17 @@ public final class TransferWriter implements AutoCloseable {
             return answer.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new WriterTimeoutException("the wait for the wallet was interrupted", e);
+            throw new WriterTimeoutException("interrupted while waiting for the transfer writer", e);
         } catch (ExecutionException e) {
             switch (e.getCause()) {
                 case IOException failed -> throw failed;
                 case RuntimeException failed -> throw failed;
-                case null, default -> throw new IllegalStateException("the wallet failed at this request", e);
+                case null, default -> throw new IllegalStateException("the wallet could not process this request", e);
             }
         }
     }
 
-    /** The name under which this process holds its lanes; null while it holds none. For the desk's thread. */
+    /** The name under which this process holds its lanes; null while it holds none. For the writer thread. */
     public @Nullable ReplicaId replica() {
         return replica;
     }
@@ -221,10 +220,10 @@ public final class TransferWriter implements AutoCloseable {
         if (now - tendedMillis >= lease.toMillis() / RENEWALS_A_LEASE) {
             tendedMillis = now;
             lookedMillis = now;
-            guarded(List.of(), () -> courier.accept(current.tend()));
+            guarded(List.of(), () -> broadcaster.accept(current.tend()));
         } else if (now - lookedMillis >= SHARED_LOOK_MILLIS) {
             lookedMillis = now;
-            guarded(List.of(), () -> courier.accept(current.takeRequested()));
+            guarded(List.of(), () -> broadcaster.accept(current.takeRequested()));
         }
     }
 
@@ -236,7 +235,10 @@ public final class TransferWriter implements AutoCloseable {
             try {
                 lanes.leave(left);
             } catch (StoreException e) {
-                LOG.log(System.Logger.Level.INFO, "the lanes of this process stay held until its lease runs out", e);
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "could not release this replica's accounts; they become free when its lease expires",
+                        e);
             }
         }
     }
@@ -286,10 +288,10 @@ public final class TransferWriter implements AutoCloseable {
             // Memory may be ahead of the store now: read it again before the next command. An Error too must not end
             // this thread, on which every request waits.
             ledger = null;
-            LOG.log(System.Logger.Level.ERROR, "transfers could not be written and are read again from the store", e);
+            LOG.log(System.Logger.Level.ERROR, "could not write transfers; reloading them from the database", e);
             RuntimeException failure = e instanceof RuntimeException already
                     ? already
-                    : new IllegalStateException("the wallet failed at this request", e);
+                    : new IllegalStateException("the wallet could not process this request", e);
             commands.forEach(command -> command.fail(failure));
         }
     }
@@ -301,7 +303,7 @@ public final class TransferWriter implements AutoCloseable {
             ReplicaId fresh = ReplicaId.fresh();
             replica = fresh;
             current = Ledger.load(
-                    network, store, HeldLanes.join(network, lanes, fresh, lease), signer, ids, clock, endings);
+                    network, store, HeldLanes.join(network, lanes, fresh, lease), signer, ids, clock, outcomeCounts);
             ledger = current;
         }
         return current;
@@ -314,8 +316,8 @@ public final class TransferWriter implements AutoCloseable {
         try {
             acceptTogether(accepts);
         } catch (RequestTakenException | RejectedRowException e) {
-            // Another replica accepted one of these requests meanwhile, or somebody decided about one, or the database
-            // does not take what is in one. Nothing was written and nobody answered: so one by one, each for itself.
+            // Retries each request alone after a conflict with another replica, a decided approval or a rejected row.
+            // Nothing was written or answered yet.
             ledger = null;
             if (accepts.size() == 1) {
                 guarded(accepts, () -> acceptTogether(accepts));
@@ -339,7 +341,7 @@ public final class TransferWriter implements AutoCloseable {
             try {
                 answers.put(accept.answer(), acceptOne(current, accept, requested, named));
             } catch (TransferRefusedException e) {
-                // Not before the commit: if that fails, it is judged anew without the others, and may be accepted.
+                // Not before the commit: if that fails, it is judged again without the others, and may be accepted.
                 refusals.put(accept.answer(), e);
             }
         }
@@ -347,7 +349,7 @@ public final class TransferWriter implements AutoCloseable {
         acceptedCount.add(requested.size());
         answers.forEach(CompletableFuture::complete);
         refusals.forEach(CompletableFuture::completeExceptionally);
-        courier.accept(signed);
+        broadcaster.accept(signed);
     }
 
     private Acceptance acceptOne(

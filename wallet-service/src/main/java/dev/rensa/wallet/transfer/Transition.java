@@ -4,9 +4,9 @@ import dev.rensa.protocol.transaction.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step to be recorded: the transfer behind it, and who took it and why.
+ * A step to record: the resulting transfer, the actor and the cause.
  *
- * @param actor {@link #WALLET}, or whoever asked for it
+ * @param actor {@link #WALLET}, or the client that requested the step
  * @param cause a sentence for the audit log, without secrets
  * @param superseded the transaction that another one stands in for from now on; it may be mined all the same
  * @param approval id of the approval that becomes the transfer with this step, if one does

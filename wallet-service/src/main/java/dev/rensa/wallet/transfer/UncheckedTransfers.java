@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Transfers that came from another replica, or were followed on another list of blocks, about which the chain was not asked
- * since: the other replica may have died before it saw the latest blocks. Owned by the desk's thread.
+ * Transfers that have not been checked against the chain since a takeover. The previous replica may have missed the
+ * latest blocks. Owned by the writer thread.
  */
 final class UncheckedTransfers {
 

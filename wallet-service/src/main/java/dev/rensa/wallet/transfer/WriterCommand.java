@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What waits for the desk's thread. */
+/** A command in the writer's queue. */
 sealed interface WriterCommand {
 
     /** Answers that it was not done, or that it is not known whether it was. */

@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the desk, never for ever. */
+/** Waits for the writer's replies, with a timeout. */
 public final class WriterReplies {
 
     /** Longer than any commit takes whose database answers at all. */
@@ -15,9 +15,10 @@ public final class WriterReplies {
     private WriterReplies() {}
 
     /**
-     * The desk's answer.
+     * The writer's answer.
      *
-     * @throws WriterTimeoutException if none comes within {@link #LONGEST_WAIT}; whether the work was done is not known then
+     * @throws WriterTimeoutException if none comes within {@link #LONGEST_WAIT}; whether the work was done is not known
+     *     then
      */
     public static <T> T await(CompletionStage<T> answer) {
         return await(answer, LONGEST_WAIT);
@@ -30,12 +31,12 @@ public final class WriterReplies {
             throw new WriterTimeoutException("the wallet did not answer within " + longest.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new WriterTimeoutException("the wait for the wallet was interrupted", e);
+            throw new WriterTimeoutException("interrupted while waiting for the transfer writer", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new IllegalStateException("the wallet failed at this request", e.getCause());
+            throw new IllegalStateException("the wallet could not process this request", e.getCause());
         }
     }
 }

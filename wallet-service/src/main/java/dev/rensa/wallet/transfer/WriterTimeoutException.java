@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.io.Serial;
 
-/** The desk did not answer in time; what was asked of it may still happen. */
+/** The writer did not reply in time. The command may still be executed. */
 public final class WriterTimeoutException extends RuntimeException {
 
     @Serial

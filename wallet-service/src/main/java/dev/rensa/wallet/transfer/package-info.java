@@ -5,7 +5,7 @@
 /// the chain accepts a nonce only once. A kill at any moment neither loses nor doubles a payment. `submitted`
 /// is recorded after a node has confirmed it.
 ///
-/// **One thread commits for all requests.** It takes up to 512 waiting requests and writes their promises,
+/// **One thread commits for all requests.** It takes up to 512 waiting requests and writes their transfers,
 /// nonces and signatures in one transaction. Responses and submissions leave only after the commit. If a commit
 /// fails because of one row, each of its requests is tried alone. After a failed commit the thread reads its
 /// state from the store again.
@@ -28,7 +28,7 @@
 ///
 /// **Requests for an account that another replica serves are stored, not forwarded.** Any replica checks the
 /// request, stores it as `requested` and responds. The serving replica finds it within 200 ms. Two replicas may
-/// promise the same last coin at the same moment. The later transfer then waits for funds, can be cancelled,
+/// reserve the same last coin at the same moment. The later transfer then waits for funds, can be cancelled,
 /// and expires by itself.
 ///
 /// **Transfers that a replica takes over are compared with the chain first.** The former replica may have

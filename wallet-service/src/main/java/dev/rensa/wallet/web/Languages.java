@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The languages that the page speaks. */
+/** Chooses the language of the page. */
 final class Languages {
 
     private static final List<Locale> SPOKEN = List.of(Locale.ENGLISH, Locale.JAPANESE);

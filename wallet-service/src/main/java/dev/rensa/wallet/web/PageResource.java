@@ -20,7 +20,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The page. It holds no data, so whoever reaches the wallet may have it; its script asks the API, with the reader's key. */
+/**
+ * Serves the page without authentication, because it contains no data. Its script calls the API with the user's key.
+ */
 @Path("/")
 public class PageResource {
 

@@ -55,7 +55,7 @@ final class QrCode {
         try {
             return new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, 0, 0, HINTS);
         } catch (WriterException e) {
-            throw new IllegalStateException("an address is short enough for a QR code", e);
+            throw new IllegalStateException("could not encode the address as a QR code", e);
         }
     }
 }

@@ -16,14 +16,17 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Addresses to be scanned. An image brings no API key, and there is nothing in it but the address that was asked for. */
+/**
+ * Serves QR codes without authentication. An image request has no API key, and the code contains only the requested
+ * address.
+ */
 @Path("/accounts/{address}/qr.svg")
 @Tag(name = "wallets")
 public class QrResource {
 
     private static final String SVG = "image/svg+xml";
 
-    /** The same address gives the same code for ever. */
+    /** The code of an address never changes. */
     private static final String FOR_A_DAY = "private, max-age=86400";
 
     private final Presenter presenter;
@@ -35,7 +38,7 @@ public class QrResource {
     @GET
     @PermitAll
     @Produces(SVG)
-    @Operation(summary = "An address of this network as a QR code; whether the wallet holds it does not matter")
+    @Operation(summary = "Returns any address of this network as a QR code")
     @APIResponse(responseCode = "200", description = "The code")
     @APIResponse(responseCode = "400", description = "invalid-address")
     public Response draw(@PathParam("address") String text) {

@@ -3,12 +3,12 @@ package dev.rensa.wallet.webhook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that a webhook is still to be told of, or that was given up.
+ * The delivery of an event to a webhook, either waiting or failed.
  *
  * @param sequence the step's number
  * @param state {@link #WAITING} or {@link #DEAD}
  * @param attempts so far
- * @param nextAtMillis not before this time; while somebody tries, the time when others may
+ * @param nextAtMillis earliest time of the next attempt
  * @param lastAtMillis time of the last attempt
  * @param lastResult how it went, in a few words
  */

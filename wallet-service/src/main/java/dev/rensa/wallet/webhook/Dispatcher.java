@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
- * Tells webhooks of steps. What is to be told stands in the database before it is told, made of the audit log by its
- * numbers, and stays there until the receiver has taken it: after a kill it is told again, under the same id. One request a
- * webhook is under way at a time, so steps come in their order as long as nothing fails.
+ * Delivers events to webhooks. A delivery is stored before it is sent and stays until the receiver accepts it. After a
+ * crash it is sent again with the same id. Each webhook has one request in flight, so events arrive in order unless a
+ * request fails.
  */
 public final class Dispatcher {
 
@@ -31,10 +31,10 @@ public final class Dispatcher {
     /** How long one batch may take; what is left of it then waits for the next. */
     private static final long BATCH_MILLIS = 20_000;
 
-    /** Webhooks that are told at once. */
+    /** Maximum number of webhooks that are served concurrently. */
     private static final int MAX_AT_ONCE = 16;
 
-    /** Failures in a row behind which a receiver is left alone for a while. */
+    /** Failures in a row after which a receiver is left alone for a while. */
     private static final int MAX_FAILURES = 3;
 
     private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
@@ -77,7 +77,7 @@ public final class Dispatcher {
         this.clock = clock;
     }
 
-    /** Plans what is new, and sends what is due, each webhook by a thread of its own. For one thread. */
+    /** Plans what is new, and sends what is due, each webhook by a thread of its own. Not thread-safe. */
     public void round() {
         try {
             for (Webhook webhook : store.list()) {
@@ -87,7 +87,7 @@ public final class Dispatcher {
                 }
             }
         } catch (StoreException e) {
-            LOG.log(System.Logger.Level.DEBUG, "webhooks wait for the database", e);
+            LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the database is available", e);
         }
     }
 
@@ -149,11 +149,11 @@ public final class Dispatcher {
                     more = deliver(webhook);
                 }
             } catch (VaultLockedException e) {
-                LOG.log(System.Logger.Level.DEBUG, "webhooks wait for somebody who unlocks");
+                LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the vault is unlocked");
             } catch (StoreException | VaultException e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "webhook " + webhook.id() + " could not be served; it is tried again",
+                        "could not process webhook " + webhook.id() + "; retrying later",
                         e);
                 rest(webhook, MAX_FAILURES);
             } catch (InterruptedException e) {
@@ -206,7 +206,7 @@ public final class Dispatcher {
                 .filter(each -> each.sequence() == delivery.sequence())
                 .findFirst();
         return notice.isEmpty()
-                ? "there is no such step any more"
+                ? "the event no longer exists"
                 : sender.send(webhook, secret, notice.get().name(), bodies.apply(notice.get()));
     }
 
@@ -218,7 +218,7 @@ public final class Dispatcher {
             dead.increment();
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "webhook {0} did not take step {1} in {2} attempts ({3}): it is given up",
+                    "giving up on webhook {0}, event {1}, after {2} attempts ({3})",
                     delivery.webhook(),
                     delivery.sequence(),
                     attempts,

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which hosts the wallet may call. It stands inside of networks that an administrator of its API may not be allowed into, so
- * the operator names them: a host as it stands in the URL, {@code *.} and a domain for all below it, or {@code *} for any.
+ * The hosts that webhooks may call. The operator lists them, because the wallet can reach networks that API
+ * administrators must not. An entry is a host, {@code *.} followed by a domain, or {@code *}.
  */
 public final class HostRule {
 

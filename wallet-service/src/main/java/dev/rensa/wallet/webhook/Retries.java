@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /**
  * When a delivery is tried again.
  *
- * @param waits behind each attempt that failed; behind the last of them it is given up
+ * @param waits delays after each failed attempt; the delivery fails permanently after the last one
  */
 public record Retries(List<Duration> waits) {
 
@@ -31,7 +31,7 @@ public record Retries(List<Duration> waits) {
                 : OptionalLong.of(nowMillis + waits.get(attempts - 1).toMillis());
     }
 
-    /** How long a receiver is left alone behind so many failures in a row. */
+    /** How long a receiver is left alone after so many failures in a row. */
     static long rest(int failures) {
         return Math.min(LONGEST_REST_MILLIS, FIRST_REST_MILLIS << Math.min(failures, MAX_DOUBLINGS));
     }

@@ -11,7 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
 
-/** One signed request. It follows no redirect, and of the answer it reads the status alone. */
+/** Sends one signed request. It follows no redirects and reads only the status of the response. */
 public final class Sender implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -57,11 +57,11 @@ public final class Sender implements AutoCloseable {
         } catch (ConnectException e) {
             return "no connection";
         } catch (SSLException e) {
-            return "its certificate is not trusted, or it speaks no TLS";
+            return "TLS handshake failed, or the certificate is not trusted";
         } catch (IOException e) {
             return "the connection broke";
         } catch (IllegalArgumentException e) {
-            return "its address cannot be called";
+            return "its URL is invalid";
         }
     }
 

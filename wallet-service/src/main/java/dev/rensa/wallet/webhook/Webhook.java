@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who is told of transfers and received payments.
+ * A receiver of events about transfers and received payments.
  *
  * @param label for people, 1 to 100 characters
  * @param types steps of these types; all if empty

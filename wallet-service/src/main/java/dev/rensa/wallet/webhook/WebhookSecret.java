@@ -58,7 +58,7 @@ public final class WebhookSecret {
             mac.update((id + "." + timestampSeconds + ".").getBytes(StandardCharsets.UTF_8));
             return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK provides HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 failed", e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where webhooks and deliveries rest. Safe for use by several threads and several replicas. Every method throws
+ * Stores webhooks and deliveries. Safe for use by several threads and several replicas. Every method throws
  * {@link dev.rensa.wallet.transfer.StoreException} when the storage fails.
  */
 public interface WebhookStore {
@@ -23,7 +23,7 @@ public interface WebhookStore {
     Optional<String> sealedSecret(String id);
 
     /**
-     * Makes deliveries of steps and moves the webhook's position behind them, in one step; nothing happens if another
+     * Makes deliveries of steps and moves the webhook's position after them, in one step; nothing happens if another
      * replica moved it meanwhile.
      */
     void plan(Webhook webhook, List<Long> sequences, long position, long nowMillis);
@@ -32,8 +32,8 @@ public interface WebhookStore {
     int waiting(String webhook);
 
     /**
-     * Tells what is due, lowest number first, and takes the webhook's turn: until the given time, or {@link #settle}, nobody
-     * else gets anything of it. Empty if somebody has the turn, or nothing is due: then it is nobody's turn.
+     * Returns due deliveries in order, and reserves the webhook until the given time or {@link #settle}. Returns
+     * nothing, and reserves nothing, if it is already reserved or nothing is due.
      */
     List<Delivery> claim(String webhook, long nowMillis, long untilMillis, int limit);
 

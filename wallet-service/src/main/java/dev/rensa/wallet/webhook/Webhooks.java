@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Makes, lists and removes webhooks. Safe for use by several threads. */
+/** Makes, lists and removes webhooks. Thread-safe. */
 public final class Webhooks {
 
     private final WebhookStore store;
@@ -46,7 +46,7 @@ public final class Webhooks {
         return hosts.allows(url);
     }
 
-    /** Makes one that is told of everything from now on; empty if there are {@link Webhook#MAX_WEBHOOKS}. */
+    /** Creates a webhook for future events; empty if there are {@link Webhook#MAX_WEBHOOKS}. */
     public Optional<Created> create(
             String label, URI url, Set<NoticeType> types, @Nullable WalletId wallet, String actor) {
         WebhookSecret secret = WebhookSecret.generate(random);
@@ -64,7 +64,7 @@ public final class Webhooks {
         return store.find(id);
     }
 
-    /** Removes one with what it was still to be told; false if there is none of this id. */
+    /** Removes a webhook and its deliveries; false if the id is unknown. */
     public boolean remove(String id) {
         return store.remove(id);
     }

@@ -124,7 +124,7 @@ function readProblem(text) {
   }
 }
 
-/** A name for a request, so that whoever hears it twice does it once. Plain HTTP pages have no crypto.randomUUID. */
+/** A new idempotency key. Pages served over plain HTTP have no crypto.randomUUID. */
 export function freshName() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

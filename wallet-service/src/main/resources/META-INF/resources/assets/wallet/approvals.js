@@ -1,4 +1,4 @@
-// Payments that wait for somebody else than who asked for them.
+// Payments that need a second person's approval.
 import { explain, get, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
 import { fillAddress } from "./facts.js";

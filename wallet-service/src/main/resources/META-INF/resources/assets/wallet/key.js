@@ -2,7 +2,7 @@
 import { explain, get, keepKey } from "./api.js";
 import { copy, once, say } from "./dom.js";
 
-/** The view of somebody who brings no key, or one that opens nothing. */
+/** The view for a missing or invalid key. */
 export function keyView(failure, opened) {
   const parts = copy("view-key");
   if (failure.code === "credentials-refused") {

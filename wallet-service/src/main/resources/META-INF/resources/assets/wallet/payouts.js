@@ -27,7 +27,7 @@ export async function payoutReportView(walletId, id) {
   return { root: parts.root, refresh };
 }
 
-/** All lines that are shown, each time anew: any of them may have moved. */
+/** Reloads all shown lines, because any of them may have changed. */
 async function showReport(parts, path, most) {
   const lines = [];
   let page;

@@ -202,7 +202,7 @@ async function deliver(form, request) {
   }
 }
 
-/** Behind an answer, the next request is another one. */
+/** After a response, the next request needs a new idempotency key. */
 function finish(form) {
   sessionStorage.removeItem(UNFINISHED + form.id);
   form.name = freshName();

@@ -22,7 +22,7 @@ export async function readText(file, encoding) {
       return text;
     }
   } catch {
-    // Told below, like a text that cannot be one.
+    // Reported below as an unknown encoding.
   }
   throw new Unclear("payoutEncodingUnknown");
 }

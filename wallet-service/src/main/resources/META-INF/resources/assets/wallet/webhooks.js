@@ -1,9 +1,9 @@
-// Webhooks: which systems are told of what, and how that went.
+// Webhooks, their events, and the results of their deliveries.
 import { call, explain, get, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText } from "./dom.js";
 import { showSecret } from "./secret.js";
 
-/** What the page offers to be told, and the types that it means. */
+/** The choices on the page, and their event types. */
 const CHOICES = {
   typeReceivedFinal: ["received.final"],
   typeReceivedMined: ["received.mined"],

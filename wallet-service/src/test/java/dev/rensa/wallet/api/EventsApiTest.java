@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is told of transfers over real HTTP: the stream, and webhooks. */
+/** Events over real HTTP: the stream and webhooks. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
 class EventsApiTest {

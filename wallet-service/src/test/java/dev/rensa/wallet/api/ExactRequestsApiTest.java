@@ -148,7 +148,7 @@ class ExactRequestsApiTest {
             strings = {
                 "--form--\r\n",
                 "--form\r\n",
-                "no form",
+                "not valid multipart/form-data",
                 "--form\r\n-7.67--form--\r\n",
                 "--form\r\n: x\r\n\r\n--form--\r\n"
             })

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** Calls every operation once as it is meant, so that whoever changes a little of such a request reaches behind the first checks. */
+/** Calls every operation with a valid request, so that mutations of it get past the first checks. */
 final class GoodRequests {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -232,7 +232,7 @@ class GuardedAccessTest {
     }
 
     @Test
-    void shouldLimitHowOftenStrangersAsk() {
+    void shouldLimitHowOftenAnonymousClientsAsk() {
         var refused = IntStream.range(0, 200)
                 .parallel()
                 .mapToObj(i -> given().header(KEY, "guess " + i).get("/status"))
@@ -244,9 +244,9 @@ class GuardedAccessTest {
         admin().get("/status").then().statusCode(200);
     }
 
-    /** Whoever guessed much leaves less than a stranger needs. */
+    /** Many failed attempts use up the limit for anonymous requests. */
     @AfterEach
-    void letStrangersInAgain() {
+    void letAnonymousInAgain() {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> IntStream.range(0, 5)
@@ -254,7 +254,7 @@ class GuardedAccessTest {
     }
 
     @Test
-    void shouldCountWhoeverBringsATokenThatDoesNotHoldAsAStranger() {
+    void shouldCountATokenThatDoesNotHoldAsAnonymous() {
         String known = issuer.token(
                 "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(300));
         bearer(known).get("/wallets").then().statusCode(200);
@@ -291,7 +291,7 @@ class GuardedAccessTest {
     }
 
     @Test
-    void shouldCountGuessersAsStrangersThoughTheyBringTokensToo() {
+    void shouldCountGuessersAsAnonymousThoughTheyBringTokensToo() {
         assertThat(IntStream.range(0, 200)
                         .parallel()
                         .map(i -> bearer("nonsense")

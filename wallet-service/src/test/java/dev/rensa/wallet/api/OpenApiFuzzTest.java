@@ -44,7 +44,7 @@ class OpenApiFuzzTest {
     private static final Set<String> LAST = Set.of("POST /vault/lock", "POST /vault/passphrase");
 
     /** Each stretches a passphrase. */
-    private static final Set<String> DEAR = Set.of("POST /backup");
+    private static final Set<String> EXPENSIVE = Set.of("POST /backup");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -75,7 +75,7 @@ class OpenApiFuzzTest {
         List<String> failures = new ArrayList<>();
 
         for (String operation : operations) {
-            for (int i = 0; i < (DEAR.contains(operation) ? requestsOfADearOne() : requestsAnOperation()); i++) {
+            for (int i = 0; i < (EXPENSIVE.contains(operation) ? expensiveRequests() : requestsAnOperation()); i++) {
                 OpenApiRequests.Request request = requests.next(operation);
                 judge(request, failures);
             }
@@ -90,7 +90,7 @@ class OpenApiFuzzTest {
     }
 
     /** Each takes some tenths of a second. */
-    int requestsOfADearOne() {
+    int expensiveRequests() {
         return 15;
     }
 

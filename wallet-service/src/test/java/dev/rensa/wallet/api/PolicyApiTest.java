@@ -114,7 +114,7 @@ class PolicyApiTest {
     }
 
     @Test
-    void shouldRefuseForEverAndNeverLetTheAskerDecide() {
+    void shouldRefuseForeverAndNeverLetTheAskerDecide() {
         policy("{\"approvalAbove\":0}").statusCode(200);
         String approver = key("approver");
         String id = pay(ADMIN, RECIPIENT, 5, "mine")

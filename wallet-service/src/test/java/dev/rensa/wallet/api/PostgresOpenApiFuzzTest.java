@@ -25,7 +25,7 @@ class PostgresOpenApiFuzzTest extends OpenApiFuzzTest {
     }
 
     @Override
-    int requestsOfADearOne() {
+    int expensiveRequests() {
         return 3;
     }
 

@@ -45,7 +45,7 @@ class TransferStreamsTest {
     }
 
     @Test
-    void shouldTellEverythingBehindTheLastIdAndThenWhatComes() {
+    void shouldTellEverythingAfterTheLastIdAndThenWhatComes() {
         var listener = listen(990L, 1000);
 
         await(() -> notices(listener).size() == 10);
@@ -132,7 +132,7 @@ class TransferStreamsTest {
     }
 
     @Test
-    void shouldLeaveRoomForOthersWhoeverListens() {
+    void shouldLeaveRoomForOthersWhenOneCallerListens() {
         for (int i = 0; i < TransferStreams.MAX_LISTENERS_A_CALLER; i++) {
             listen((Long) null, 1000);
         }

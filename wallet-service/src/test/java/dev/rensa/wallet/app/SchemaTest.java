@@ -113,7 +113,7 @@ class SchemaTest {
     }
 
     @Test
-    void shouldKeepWhatWebhooksWereToldOf() throws SQLException {
+    void shouldKeepWhatWebhooksReceived() throws SQLException {
         flyway().target("43").load().migrate();
         try (Connection connection = source().getConnection();
                 Statement insert = connection.createStatement()) {
@@ -133,7 +133,7 @@ class SchemaTest {
     }
 
     @Test
-    void shouldTellWhatWasPaidBeforeTheNetworkBeganAnew() throws SQLException {
+    void shouldTellWhatWasPaidBeforeTheNetworkWasReset() throws SQLException {
         flyway().target("44").load().migrate();
         try (Connection connection = source().getConnection();
                 Statement insert = connection.createStatement()) {
@@ -172,7 +172,7 @@ class SchemaTest {
         }
 
         assertThatThrownBy(() -> Schema.migrate(flyway().load(), "rensa.wallet.data-dir to a fresh directory"))
-                .hasMessageContaining("nothing of it was lost")
+                .hasMessageContaining("no data was lost")
                 .hasMessageContaining("rensa.wallet.data-dir")
                 .hasStackTraceContaining("wallets_of_a_former_form_stay_untouched");
 

@@ -140,7 +140,7 @@ class BackupStoryTest {
     }
 
     @Test
-    void shouldFindOnTheChainWhatTheFormerWalletPaidBehindTheBackup() throws IOException {
+    void shouldFindOnTheChainWhatTheFormerWalletPaidAfterTheBackup() throws IOException {
         Transfer outbid = former.pay(payer, order(5, 0), "outbid").join().transfer();
         former.lookUntil(() -> former.isIn(outbid, TransferState.SUBMITTED));
         Transfer unsigned = unsigned(order(11, chain.height() + 50));
@@ -223,7 +223,7 @@ class BackupStoryTest {
     }
 
     @Test
-    void shouldSayWhatIsReleasedThoughTheLeaseIsLostBehindThat() throws IOException {
+    void shouldSayWhatIsReleasedThoughTheLeaseIsLostAfterThat() throws IOException {
         Transfer unsigned = unsigned(order(11, 0));
         byte[] file = former.backup(PASSPHRASE);
         former.close();
@@ -289,7 +289,7 @@ class BackupStoryTest {
 
         assertThatThrownBy(() -> next.restore(file, "another passphrase")).hasMessageContaining("passphrase");
         assertThatThrownBy(() -> next.restore(Arrays.copyOf(file, file.length - 1), PASSPHRASE))
-                .hasMessageContaining("cut off");
+                .hasMessageContaining("truncated");
         assertThatThrownBy(() -> next.restore(changed, PASSPHRASE)).hasMessageContaining("changed");
 
         assertThat(Rows.of(next.database())).isEqualTo(before);
@@ -377,7 +377,7 @@ class BackupStoryTest {
         former.lookUntil(() -> former.isIn(failed, TransferState.SUBMITTED));
         WriterReplies.await(former.engine().changes().cancel(former.current(failed), "key:me"));
         former.awaitReplacement(failed);
-        former.runUntil(() -> former.engine().desk().openCount() == 0);
+        former.runUntil(() -> former.engine().writer().openCount() == 0);
     }
 
     private static Approval approval(WalletBench bench) {

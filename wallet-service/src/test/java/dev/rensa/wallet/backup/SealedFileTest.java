@@ -39,7 +39,7 @@ class SealedFileTest {
 
         assertThatThrownBy(() -> open(file, "correct horse battery stable"))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("passphrase is not the one")
+                .hasMessageContaining("passphrase is wrong")
                 .extracting(e -> ((BackupException) e).code())
                 .isEqualTo(BackupException.WRONG_PASSPHRASE);
         assertThatThrownBy(() -> open(
@@ -89,7 +89,7 @@ class SealedFileTest {
         byte[] file = seal(bytes(10));
         file[40] = 0x7f;
 
-        assertThatThrownBy(() -> open(file, PASSPHRASE)).hasMessageContaining("beginning was changed");
+        assertThatThrownBy(() -> open(file, PASSPHRASE)).hasMessageContaining("header is damaged");
     }
 
     @Test
@@ -104,7 +104,7 @@ class SealedFileTest {
             assertThat(lines.next()).isNull();
         }
         try (BoundedLines lines = new BoundedLines(new StringReader(longest + "x\n"))) {
-            assertThatThrownBy(lines::next).isInstanceOf(BackupException.class).hasMessageContaining("longer than any");
+            assertThatThrownBy(lines::next).isInstanceOf(BackupException.class).hasMessageContaining("is too long");
         }
     }
 

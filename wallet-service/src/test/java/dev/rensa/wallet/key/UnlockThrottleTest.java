@@ -31,7 +31,7 @@ class UnlockThrottleTest {
     });
 
     @Test
-    void shouldMakeWhoeverGuessesWaitTwiceAsLongEachTimeUpToAMinute() {
+    void shouldMakeAGuesserWaitTwiceAsLongEachTimeUpToAMinute() {
         for (int i = 0; i <= UnlockThrottle.FREE; i++) {
             guessWrong();
         }
@@ -47,7 +47,7 @@ class UnlockThrottleTest {
     }
 
     @Test
-    void shouldForgetTheWrongOnesBehindARightOne() {
+    void shouldForgetTheWrongOnesAfterARightOne() {
         for (int i = 0; i < UnlockThrottle.FREE; i++) {
             guessWrong();
         }

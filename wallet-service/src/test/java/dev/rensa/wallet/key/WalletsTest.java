@@ -143,7 +143,7 @@ class WalletsTest {
         return new Wallets(walletStore, vault, RANDOM, Clock.systemUTC());
     }
 
-    /** Tells when a signer reads a secret, behind which it derives the key. */
+    /** Tells when a signer reads a secret, after which it derives the key. */
     private WalletStore tellingOfSecrets(SynchronousQueue<String> asked) {
         return (WalletStore) Proxy.newProxyInstance(
                 WalletStore.class.getClassLoader(), new Class<?>[] {WalletStore.class}, (proxy, method, arguments) -> {

@@ -51,7 +51,7 @@ class RememberedPoliciesTest {
     }
 
     @Test
-    void shouldReadAllAnewWhenTheyAreToBeForgotten() {
+    void shouldReadAllAgainWhenTheyAreToBeForgotten() {
         policies.find("till");
         disk.policy = Optional.of(STRICT);
 
@@ -71,18 +71,18 @@ class RememberedPoliciesTest {
         assertThat(disk.read.get() - before).isGreaterThan(500);
     }
 
-    /** Whoever reads the former policy while a new one is set must not leave it behind for those who come later. */
+    /** A read that overlaps a change must not leave the old policy in the cache. */
     @Test
     void shouldForgetAPolicyThatWasBeingReadWhenANewOneWasSet() throws Exception {
         CountDownLatch reading = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        disk.behindReading = () -> {
+        disk.afterReading = () -> {
             reading.countDown();
             awaitQuietly(goOn);
         };
         FutureTask<Optional<Policy>> early = started(() -> policies.find("till"));
         reading.await();
-        disk.behindReading = () -> {};
+        disk.afterReading = () -> {};
 
         FutureTask<Optional<Policy>> saved = new FutureTask<>(() -> policies.save("till", STRICT), Optional.empty());
         Thread saver = Thread.ofPlatform().daemon().start(saved);
@@ -114,14 +114,14 @@ class RememberedPoliciesTest {
     private static final class Disk implements PolicyStore {
         private volatile Optional<Policy> policy = Optional.empty();
         private final AtomicInteger read = new AtomicInteger();
-        private volatile Runnable behindReading = () -> {};
+        private volatile Runnable afterReading = () -> {};
         private volatile @Nullable IllegalStateException failure;
 
         @Override
         public Optional<Policy> find(String wallet) {
             Optional<Policy> seen = policy;
             read.incrementAndGet();
-            behindReading.run();
+            afterReading.run();
             return seen;
         }
 

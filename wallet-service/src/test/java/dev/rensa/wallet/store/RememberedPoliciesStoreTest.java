@@ -39,7 +39,7 @@ class RememberedPoliciesStoreTest {
         PublicKey key = PublicKey.fromHex("11".repeat(32));
         new JdbcWalletStore(database)
                 .add(new Wallet(id, "till", 0, true, List.of(new Account(id, 0, key, 0, null))), Optional.empty());
-        policies = new RememberedPolicies(new JdbcPolicyStore(database), database::behindWrites);
+        policies = new RememberedPolicies(new JdbcPolicyStore(database), database::afterWrites);
         policies.save("till", FORMER);
     }
 

@@ -91,7 +91,7 @@ class ApprovedTransferTest {
     private Acceptance accept(String key) {
         AccountView view = chain.account(bench.address(faucet));
         return WriterReplies.await(bench.engine()
-                .desk()
+                .writer()
                 .accept(
                         new TransferRequest(
                                 chain.network(),

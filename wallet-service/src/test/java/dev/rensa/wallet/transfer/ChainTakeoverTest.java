@@ -80,12 +80,12 @@ class ChainTakeoverTest {
     }
 
     @Test
-    void shouldPayAgainWhatItsFormerBlocksHeldWhenItReadsTheListAnew() throws IOException {
+    void shouldPayAgainWhatItsFormerBlocksHeldWhenItReadsTheListAgain() throws IOException {
         Transfer transfer = payAndSeeItMined();
         moveToAnotherBranch();
         writer.round();
 
-        // As it does behind a failure of the database.
+        // As it does after a failure of the database.
         payer.engine().tracker().between(() -> true);
 
         requirePaid(transfer);
@@ -109,7 +109,7 @@ class ChainTakeoverTest {
     private void takeOver() {
         writer.close();
         Awaitility.await()
-                .until(() -> WriterReplies.await(payer.engine().desk().with(chain.network(), Ledger::keepsChain)));
+                .until(() -> WriterReplies.await(payer.engine().writer().with(chain.network(), Ledger::keepsChain)));
     }
 
     private void requirePaid(Transfer transfer) {

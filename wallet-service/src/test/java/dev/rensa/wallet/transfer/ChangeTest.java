@@ -110,7 +110,7 @@ class ChangeTest {
                         .changes()
                         .raiseFee(bench.current(second), Amount.ofMon(71), bench.account(small.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
-                .hasMessageContaining("10 mon are promised");
+                .hasMessageContaining("10 mon are reserved");
         WriterReplies.await(bench.engine()
                 .changes()
                 .raiseFee(bench.current(second), Amount.ofMon(70), bench.account(small.key()), "alice"));
@@ -134,10 +134,10 @@ class ChangeTest {
         Transfer next = bench.pay(faucet, RECIPIENT, 6, "next").join().transfer();
         bench.runUntil(() -> bench.isIn(next, TransferState.FINAL));
         assertThat(bench.current(next).nonce()).isEqualTo(1);
-        OutcomeCounts endings = bench.engine().desk().endings();
-        assertThat(endings.count(OutcomeCounts.Ending.CANCELLED)).isEqualTo(1);
-        assertThat(endings.count(OutcomeCounts.Ending.REPLACED)).isZero();
-        assertThat(endings.count(OutcomeCounts.Ending.FINAL)).isEqualTo(1);
+        OutcomeCounts outcomeCounts = bench.engine().writer().outcomeCounts();
+        assertThat(outcomeCounts.count(OutcomeCounts.Ending.CANCELLED)).isEqualTo(1);
+        assertThat(outcomeCounts.count(OutcomeCounts.Ending.REPLACED)).isZero();
+        assertThat(outcomeCounts.count(OutcomeCounts.Ending.FINAL)).isEqualTo(1);
     }
 
     @Test

@@ -60,7 +60,7 @@ class DatabaseKillTest {
                     accepted.add(answer.get());
                 }
                 bench.runUntil(() -> chain.balance(RECIPIENT) == PAYMENTS
-                        && bench.engine().desk().openCount() == 0);
+                        && bench.engine().writer().openCount() == 0);
 
                 assertThat(accepted).extracting(Transfer::id).doesNotHaveDuplicates();
                 assertThat(accepted).allMatch(transfer -> bench.isIn(transfer, TransferState.FINAL));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of payments of a chain that is gone because its network began anew. */
+/** What becomes of payments of a chain that is gone because its network was reset. */
 class FormerChainTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
@@ -59,7 +59,7 @@ class FormerChainTest {
         bench.runUntil(() -> bench.isIn(former, TransferState.FINAL));
         assertThat(bench.current(former).isOfFormerChain()).isFalse();
 
-        beginAnew();
+        reset();
         Acceptance again = bench.pay(faucet, RECIPIENT, 5, "order 1").join();
         bench.runUntil(() -> bench.isIn(again.transfer(), TransferState.FINAL));
 
@@ -78,7 +78,7 @@ class FormerChainTest {
         Payout former = payOut("salaries").payout();
         bench.runUntil(() -> isPaid(former));
 
-        beginAnew();
+        reset();
         Payouts.Accepted again = payOut("salaries");
         bench.runUntil(() -> isPaid(again.payout()));
 
@@ -98,7 +98,7 @@ class FormerChainTest {
         Transfer transfer = bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer();
         bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
 
-        beginAnew();
+        reset();
 
         assertThat(bench.current(transfer).reasonCode()).isEqualTo(Transfer.NETWORK_RESET);
         assertThat(bench.current(transfer).isOfFormerChain()).isTrue();
@@ -109,7 +109,7 @@ class FormerChainTest {
                         TransferRefusedException.class,
                         refusal -> assertThat(refusal.code()).isEqualTo(TransferRefusedException.KEY_REUSED))
                 .hasMessageContaining(payout.id().value())
-                .hasMessageContaining("began anew");
+                .hasMessageContaining("was reset");
     }
 
     @Test
@@ -120,7 +120,7 @@ class FormerChainTest {
         payTill(2);
         assertThat(received(till)).containsExactly(2L, 1L);
 
-        beginAnew();
+        reset();
         payTill(3);
 
         assertThat(received(till)).containsExactly(3L, 2L, 1L);
@@ -139,13 +139,13 @@ class FormerChainTest {
         Payout payout = payOut("salaries").payout();
         bench.runUntil(() -> bench.isIn(first, TransferState.FINAL) && isPaid(payout));
         List<Block> former = chain.blocks();
-        beginAnew();
+        reset();
         Transfer second = bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer();
         payOut("salaries");
         bench.lookUntil(() -> bench.isIn(second, TransferState.SUBMITTED));
 
         chain.recall(former);
-        bench.runUntil(() -> bench.engine().desk().openCount() == 0);
+        bench.runUntil(() -> bench.engine().writer().openCount() == 0);
 
         assertThat(chain.balance(RECIPIENT)).isEqualTo(8);
         assertThat(bench.current(first).isOfFormerChain()).isFalse();
@@ -155,7 +155,7 @@ class FormerChainTest {
         assertThat(payouts().find(payout.id()).orElseThrow().formerChain()).isFalse();
     }
 
-    private void beginAnew() {
+    private void reset() {
         chain.reset();
         chain.mine(2);
         bench.lookUntil(() -> bench.engine().tracker().height() == 2);

@@ -47,7 +47,7 @@ class KillTest {
 
     @ParameterizedTest
     @CsvSource({"false", "true"})
-    void shouldPayEveryAcceptedTransferExactlyOnceWhereverItIsKilled(boolean behindTheWrite) {
+    void shouldPayEveryAcceptedTransferExactlyOnceWhereverItIsKilled(boolean afterTheWrite) {
         boolean killed = true;
         for (int fatalWrite = 1; killed; fatalWrite += stride()) {
             assertThat(fatalWrite).isLessThan(MAX_WRITES);
@@ -57,7 +57,7 @@ class KillTest {
             FakeChain chain = FakeChain.development();
             List<FakeNode> nodes = List.of(new FakeNode("a", chain), new FakeNode("b", chain));
 
-            Life life = runUntilKilled(database, home, chain, nodes, fatalWrite, behindTheWrite);
+            Life life = runUntilKilled(database, home, chain, nodes, fatalWrite, afterTheWrite);
             killed = life.killed();
 
             try (WalletBench survivor = new WalletBench(database, home, chain, nodes)) {
@@ -106,7 +106,7 @@ class KillTest {
                     .containsOnly(TransferState.REQUESTED);
             Payouts.Accepted again = WriterReplies.await(survivor.payAll(faucet, lines, "payday"));
             survivor.runUntil(() -> chain.balance(RECIPIENT) == PAYMENTS * MON
-                    && survivor.engine().desk().openCount() == 0);
+                    && survivor.engine().writer().openCount() == 0);
 
             assertThat(again.replayed()).isTrue();
             assertThat(chain.nextNonce(faucet.key())).isEqualTo(PAYMENTS);
@@ -120,10 +120,10 @@ class KillTest {
             FakeChain chain,
             List<FakeNode> nodes,
             int fatalWrite,
-            boolean behindTheWrite) {
+            boolean afterTheWrite) {
         AtomicReference<DyingStore> dying = new AtomicReference<>();
         try (WalletBench victim = new WalletBench(database, home, chain, nodes, store -> {
-            dying.set(new DyingStore(store, fatalWrite, behindTheWrite));
+            dying.set(new DyingStore(store, fatalWrite, afterTheWrite));
             return dying.get();
         })) {
             Account faucet = victim.faucet();

@@ -76,7 +76,7 @@ class LaneStoryTest {
             }
         }
         bench.runUntil(() ->
-                chain.balance(RECIPIENT) == requests && bench.engine().desk().openCount() == 0);
+                chain.balance(RECIPIENT) == requests && bench.engine().writer().openCount() == 0);
 
         assertThat(accepted.stream().map(bench::current).map(Transfer::nonce))
                 .containsExactlyInAnyOrderElementsOf(
@@ -125,7 +125,7 @@ class LaneStoryTest {
         CompletableFuture<Acceptance> tooMuch = bench.pay(poor, RECIPIENT, 41, "b");
         Transfer exact = bench.pay(poor, RECIPIENT, 40, "c").join().transfer();
 
-        assertThatThrownBy(tooMuch::join).hasMessageContaining("60 mon are promised");
+        assertThatThrownBy(tooMuch::join).hasMessageContaining("60 mon are reserved");
         bench.runUntil(() -> bench.isIn(exact, TransferState.FINAL));
         assertThat(chain.balance(poor.key())).isZero();
     }
@@ -145,7 +145,7 @@ class LaneStoryTest {
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
         assertThat(bench.store().history(transfer.id()))
                 .extracting(TransferEvent::cause)
-                .anyMatch(cause -> cause.contains("left the canonical chain"));
+                .anyMatch(cause -> cause.contains("was abandoned"));
     }
 
     @Test
@@ -233,7 +233,7 @@ class LaneStoryTest {
     }
 
     @Test
-    void shouldNotTakeAWipedNodeForANewBeginning() {
+    void shouldNotTakeAWipedNodeForAReset() {
         chain.mine(20);
         bench.round();
         chain.mine(2);
@@ -266,7 +266,7 @@ class LaneStoryTest {
     }
 
     @Test
-    void shouldEndAnExpiredTransferAndMendTheGapItLeaves() {
+    void shouldEndAnExpiredTransferAndFillTheGapItLeaves() {
         first.setDown(true);
         second.setDown(true);
         bench.round();
@@ -280,12 +280,12 @@ class LaneStoryTest {
         bench.runUntil(() -> bench.isIn(later, TransferState.FINAL));
 
         assertThat(bench.current(early).state()).isEqualTo(TransferState.EXPIRED);
-        assertThat(bench.engine().desk().endings().count(OutcomeCounts.Ending.EXPIRED))
+        assertThat(bench.engine().writer().outcomeCounts().count(OutcomeCounts.Ending.EXPIRED))
                 .isEqualTo(1);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(7);
         assertThat(bench.store().list(chain.network(), faucet.wallet(), null, 10))
                 .extracting(Transfer::kind)
-                .contains(Transfer.MEND);
+                .contains(Transfer.GAP_FILLER);
     }
 
     private BatchView submitByAnother(long nonce) {

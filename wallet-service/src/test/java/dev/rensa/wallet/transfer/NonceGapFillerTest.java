@@ -132,12 +132,12 @@ class NonceGapFillerTest {
     }
 
     private boolean hasFiller() {
-        return all().stream().anyMatch(transfer -> transfer.kind().equals(Transfer.MEND));
+        return all().stream().anyMatch(transfer -> transfer.kind().equals(Transfer.GAP_FILLER));
     }
 
     private Transfer filler() {
         return bench.current(all().stream()
-                .filter(transfer -> transfer.kind().equals(Transfer.MEND))
+                .filter(transfer -> transfer.kind().equals(Transfer.GAP_FILLER))
                 .findFirst()
                 .orElseThrow());
     }

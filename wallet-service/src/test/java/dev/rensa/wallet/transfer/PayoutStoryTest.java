@@ -29,7 +29,7 @@ class PayoutStoryTest {
 
     /** Signatures of 600 lines take two commits: it is buried before the first, and between them. */
     @Test
-    void shouldAnswerThatItIsAcceptedThoughTheLeaseIsLostBehindThat() {
+    void shouldAnswerThatItIsAcceptedThoughTheLeaseIsLostAfterThat() {
         Burial burial = new Burial();
         TestDatabase home = TestDatabase.sqlite(directory);
         try (WalletBench bench =
@@ -40,7 +40,7 @@ class PayoutStoryTest {
                 burial.after(commits);
                 Payouts.Accepted accepted = WriterReplies.await(bench.payAll(faucet, lines(600), "payday " + commits));
                 assertThat(accepted.replayed()).isFalse();
-                bench.runUntil(() -> burial.isDone() && bench.engine().desk().openCount() == 0);
+                bench.runUntil(() -> burial.isDone() && bench.engine().writer().openCount() == 0);
             }
 
             assertThat(chain.balance(RECIPIENT)).isEqualTo(1200);

@@ -108,7 +108,7 @@ class RobustnessTest {
     }
 
     @Test
-    void shouldNotWaitForEverForAnAnswer() {
+    void shouldNotWaitForeverForAnAnswer() {
         assertThatThrownBy(() -> WriterReplies.await(new CompletableFuture<>(), Duration.ofMillis(10)))
                 .isInstanceOf(WriterTimeoutException.class);
     }
@@ -117,14 +117,14 @@ class RobustnessTest {
     void shouldTellWhenItMadeProgressLast() {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
             Heartbeat rounds = bench.engine().tracker().heartbeat();
-            Heartbeat desk = bench.engine().desk().heartbeat();
+            Heartbeat writer = bench.engine().writer().heartbeat();
             Awaitility.await().until(() -> rounds.silentMillis() > 300);
 
             bench.round();
 
             assertThat(rounds.silentMillis()).isLessThan(300);
-            Awaitility.await().until(() -> desk.silentMillis() > 300);
-            Awaitility.await().until(() -> desk.silentMillis() < 300);
+            Awaitility.await().until(() -> writer.silentMillis() > 300);
+            Awaitility.await().until(() -> writer.silentMillis() < 300);
         }
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests that come while the desk is busy, and so share a commit. */
+/** Requests that come while the writer is busy, and so share a commit. */
 class SharedCommitTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
@@ -53,7 +53,7 @@ class SharedCommitTest {
 
     @Test
     void shouldPayOnceWhatIsAskedForTwiceAtOnce() {
-        Runnable go = keepDeskBusy();
+        Runnable go = keepWriterBusy();
         List<CompletableFuture<Acceptance>> twins = List.of(pay(5, "twin"), pay(5, "twin"), pay(5, "twin"));
         CompletableFuture<Acceptance> other = pay(6, "twin");
         go.run();
@@ -69,7 +69,7 @@ class SharedCommitTest {
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
                         e -> assertThat(e.code()).isEqualTo(TransferRefusedException.KEY_REUSED));
-        bench.runUntil(() -> bench.engine().desk().openCount() == 0);
+        bench.runUntil(() -> bench.engine().writer().openCount() == 0);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
     }
 
@@ -77,7 +77,7 @@ class SharedCommitTest {
     void shouldKnowEarlierKeysAmongHundredsOfNewOnes() {
         Transfer first = pay(1, "first").join().transfer();
         Transfer last = pay(1, "last").join().transfer();
-        Runnable go = keepDeskBusy();
+        Runnable go = keepWriterBusy();
         List<CompletableFuture<Acceptance>> fresh = new ArrayList<>();
         CompletableFuture<Acceptance> firstAgain = pay(1, "first");
         IntStream.range(0, REQUESTS).forEach(i -> fresh.add(pay(1, "key-" + i)));
@@ -91,7 +91,7 @@ class SharedCommitTest {
                 .containsExactly(first.id(), last.id());
         assertThatThrownBy(other::join).hasMessageContaining("was used for another request");
         assertThat(fresh).allMatch(answer -> !answer.join().replayed());
-        bench.runUntil(() -> bench.engine().desk().openCount() == 0);
+        bench.runUntil(() -> bench.engine().writer().openCount() == 0);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(REQUESTS + 2);
         assertThat(fresh.stream()
                         .map(answer -> bench.current(answer.join().transfer()).nonce()))
@@ -101,7 +101,7 @@ class SharedCommitTest {
 
     @Test
     void shouldTellEachStepOfACommitThatTookSeveral() {
-        Runnable go = keepDeskBusy();
+        Runnable go = keepWriterBusy();
         List<CompletableFuture<Acceptance>> asked = List.of(pay(1, "a"), pay(2, "b"), pay(Long.MAX_VALUE / 2, "c"));
         go.run();
         Transfer second = asked.get(1).join().transfer();
@@ -124,10 +124,10 @@ class SharedCommitTest {
     }
 
     /** What is asked for until the returned step is taken waits together. */
-    private Runnable keepDeskBusy() {
+    private Runnable keepWriterBusy() {
         CompletableFuture<Void> free = new CompletableFuture<>();
         CompletableFuture<Void> busy = new CompletableFuture<>();
-        var _ = bench.engine().desk().with(chain.network(), ledger -> {
+        var _ = bench.engine().writer().with(chain.network(), ledger -> {
             busy.complete(null);
             return free.join();
         });

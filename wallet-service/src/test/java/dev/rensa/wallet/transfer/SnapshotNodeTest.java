@@ -55,7 +55,7 @@ class SnapshotNodeTest {
     @Test
     void shouldKeepAPaymentThatIsInABlockWhichNoNodeHas() {
         Transfer transfer = submitted("k");
-        returnBehindASnapshot();
+        returnAfterASnapshot();
         full.setDown(true);
         bench.round();
 
@@ -73,7 +73,7 @@ class SnapshotNodeTest {
     @Test
     void shouldFindAPaymentWithTheHelpOfANodeThatHasEveryBlock() {
         Transfer transfer = submitted("k");
-        returnBehindASnapshot();
+        returnAfterASnapshot();
 
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
 
@@ -93,7 +93,7 @@ class SnapshotNodeTest {
         Transfer transfer = submitted("k");
         chain.mine();
         bench.lookUntil(() -> bench.isIn(transfer, TransferState.MINED));
-        returnBehindASnapshot();
+        returnAfterASnapshot();
         full.setDown(true);
 
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
@@ -105,7 +105,7 @@ class SnapshotNodeTest {
 
     @Test
     void shouldPayAndCancelWithASnapshotNodeAlone() {
-        returnBehindASnapshot();
+        returnAfterASnapshot();
         full.setDown(true);
         Transfer paid = submitted("paid");
         Transfer cancelled = submitted("cancelled");
@@ -123,7 +123,7 @@ class SnapshotNodeTest {
         WalletId till = bench.wallets().watch("till", List.of(WATCHED)).id();
         bench.pay(faucet, WATCHED, 1, "missing").join();
         bench.lookUntil(() -> chain.mempoolSize() == 1);
-        returnBehindASnapshot();
+        returnAfterASnapshot();
         full.setDown(true);
         bench.pay(faucet, WATCHED, 2, "known").join();
 
@@ -137,19 +137,19 @@ class SnapshotNodeTest {
         assertThat(amounts(till)).containsExactly(2L, 1L);
     }
 
-    /** A new beginning is known by another first block, which also must be followed where the blocks behind it are not there. */
+    /** A reset is known by another first block, which also must be followed where the blocks after it are not there. */
     @Test
-    void shouldNoticeThatTheNetworkBeganAnewAfterBlocksWerePassedOver() {
+    void shouldNoticeThatTheNetworkWasResetAfterBlocksWerePassedOver() {
         full.setDown(true);
-        beginAnew(60);
+        reset(60);
         Transfer transfer = submitted("k");
 
-        beginAnew(20);
+        reset(20);
 
         assertThat(bench.current(transfer).isOfFormerChain()).isTrue();
     }
 
-    private void beginAnew(int blocks) {
+    private void reset(int blocks) {
         chain.mine(10);
         bench.round();
         chain.reset();
@@ -159,7 +159,7 @@ class SnapshotNodeTest {
     }
 
     /** The wallet stands still while blocks come, and a node comes up from a snapshot of them. */
-    private void returnBehindASnapshot() {
+    private void returnAfterASnapshot() {
         bench.close();
         chain.mine(60);
         joined.joinFromSnapshot();

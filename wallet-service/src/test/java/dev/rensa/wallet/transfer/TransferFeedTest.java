@@ -81,7 +81,7 @@ class TransferFeedTest {
                 benches.forEach(WalletBench::round);
                 return chain.balance(RECIPIENT) == answers.size()
                         && benches.stream()
-                                .allMatch(bench -> bench.engine().desk().openCount() == 0);
+                                .allMatch(bench -> bench.engine().writer().openCount() == 0);
             });
             done.set(true);
             reader.get();
@@ -110,7 +110,7 @@ class TransferFeedTest {
             for (int i = 0; i < 20; i++) {
                 bench.pay(faucet, RECIPIENT, 1, null).join();
             }
-            bench.runUntil(() -> bench.engine().desk().openCount() == 0);
+            bench.runUntil(() -> bench.engine().writer().openCount() == 0);
 
             TransferFeed.Page ends = feed.after(
                     0, new TransferFeed.Filter(mine.wallet(), null, EnumSet.of(NoticeType.TRANSFER_FINAL)), 100);

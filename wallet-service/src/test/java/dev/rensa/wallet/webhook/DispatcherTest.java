@@ -48,7 +48,7 @@ class DispatcherTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
-    /** The clock stands still: whoever was not answered in time on a busy machine would never be told again. */
+    /** The clock is stopped, so a delivery that timed out on a busy machine would never be retried. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final Duration IMPATIENCE = Duration.ofSeconds(1);
@@ -191,7 +191,7 @@ class DispatcherTest {
         assertThat(receiver.messages()).hasSize(70).extracting(Message::id).doesNotHaveDuplicates();
     }
 
-    /** The receiver takes his time for the first step of many; what the other replica does meanwhile must wait its turn. */
+    /** The receiver delays the first of many events. The other replica must wait for its turn. */
     @Test
     void shouldTellAWebhookInOrderThoughTwoReplicasTell() {
         Webhook webhook = create(EnumSet.of(NoticeType.TRANSFER_FINAL)).webhook();
@@ -324,7 +324,7 @@ class DispatcherTest {
             answers.add(bench.pay(faucet, RECIPIENT, 1, null));
         }
         answers.forEach(CompletableFuture::join);
-        bench.runUntil(() -> bench.engine().desk().openCount() == 0);
+        bench.runUntil(() -> bench.engine().writer().openCount() == 0);
     }
 
     private List<Delivery> settled(Webhook webhook) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests share a commit; what the database does not take of one must not fail the others. */
-class UnfitRowTest {
+class RejectedRowTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
@@ -29,7 +29,7 @@ class UnfitRowTest {
     private final FakeChain chain = FakeChain.development();
 
     @Test
-    void shouldAcceptTheOthersOfABatchInWhichOneIsUnfit() {
+    void shouldAcceptTheOthersOfABatchInWhichOneIsRejected() {
         Suspension suspension = new Suspension();
         TestDatabase database = suspension.before(TestDatabase.postgresql());
         try (WalletBench bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)))) {
@@ -60,7 +60,7 @@ class UnfitRowTest {
             chain.fund(payer.key(), 100);
             bench.round();
             CompletableFuture<Void> free = new CompletableFuture<>();
-            var _ = bench.engine().desk().with(chain.network(), ledger -> free.join());
+            var _ = bench.engine().writer().with(chain.network(), ledger -> free.join());
 
             CompletableFuture<Acceptance> unfit =
                     bench.pay(payer, new Order(RECIPIENT, Amount.ofMon(100), Amount.ZERO, 0, "\0"), "unfit");

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where one of a transfer's transactions is on the canonical chain. */
-record Place(Transaction transaction, Node.BlockPosition position) {
+/** The position of a transfer's transaction on the canonical chain. */
+record MinedPosition(Transaction transaction, Node.BlockPosition position) {
 
     /**
      * Looks for each of them that pays; not for those that only use up the nonce.
      *
      * @throws UnknownHistoryException if one of them may be in a block that no node has
      */
-    static Optional<Place> of(Transfer transfer, Node chain) {
+    static Optional<MinedPosition> of(Transfer transfer, Node chain) {
         Set<Long> usedUp = noncesUsedUp(transfer, chain);
         @Nullable UnknownHistoryException unknown = null;
         for (Transaction transaction : transfer.transactions()) {
@@ -27,7 +27,7 @@ record Place(Transaction transaction, Node.BlockPosition position) {
             try {
                 Optional<Node.BlockPosition> found = chain.blockOf(transaction.id());
                 if (found.isPresent()) {
-                    return Optional.of(new Place(transaction, found.get()));
+                    return Optional.of(new MinedPosition(transaction, found.get()));
                 }
             } catch (UnknownHistoryException e) {
                 if (!isNonceFree(transaction, chain)) {
