@@ -30,8 +30,8 @@ public final class JdbcApprovalStore implements ApprovalStore {
     @Override
     public boolean add(Approval approval, long sinceMillis) {
         return database.change("an approval", sql -> {
-            // The lock makes concurrent requests count one after the other.
-            JdbcPolicyStore.lock(sql, approval.wallet());
+            // Locking the policy makes concurrent requests count one after the other.
+            sql.execute("UPDATE policy SET changes = changes + 1 WHERE wallet_id = ?", approval.wallet());
             if (waiting(sql, approval.wallet(), sinceMillis) >= Approval.MAX_WAITING) {
                 return false;
             }
@@ -64,13 +64,14 @@ public final class JdbcApprovalStore implements ApprovalStore {
 
     @Override
     public Optional<Approval> findByIdempotencyKey(String network, String wallet, String key) {
-        return database.read(sql -> sql.createQuery(
-                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND idempotency_key = :key")
-                .bind("network", network)
-                .bind("wallet", wallet)
-                .bind("key", key)
-                .map((row, _) -> read(row))
-                .findFirst());
+        return database.queryOne(
+                SELECT + " WHERE network = ? AND wallet_id = ? AND idempotency_key = ?",
+                statement -> {
+                    statement.setString(1, network);
+                    statement.setString(2, wallet);
+                    statement.setString(3, key);
+                },
+                JdbcApprovalStore::read);
     }
 
     @Override
