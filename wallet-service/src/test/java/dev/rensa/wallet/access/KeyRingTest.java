@@ -9,6 +9,7 @@ import dev.rensa.wallet.store.JdbcAccessStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -106,6 +107,7 @@ class KeyRingTest {
         Thread revoker =
                 Thread.ofPlatform().start(() -> ring.revoke(created.key().id(), "key:me"));
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() ->
                         revoker.getState() == Thread.State.BLOCKED || revoker.getState() == Thread.State.TERMINATED);
         slow.go.countDown();

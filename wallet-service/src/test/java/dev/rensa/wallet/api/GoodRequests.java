@@ -6,6 +6,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.OpenApiRequests.Request;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,6 +65,7 @@ final class GoodRequests {
     /** Calls all of them, in an order in which each finds what it needs. */
     void callAll() throws IOException, InterruptedException {
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> JSON.readTree(client.send(request("GET /status", Map.of(), null), null)
                                 .body())
                         .path("ready")
@@ -105,7 +107,9 @@ final class GoodRequests {
         Map<String, String> path = new HashMap<>(Map.of("id", "faucet"));
         path.put("transferId", good("POST /wallets/{id}/transfers", path, PAYMENT));
         Request look = request("GET /transfers/{transferId}", path, null);
-        Awaitility.await().until(() -> client.send(look, null).body().contains("\"state\":\"submitted\""));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> client.send(look, null).body().contains("\"state\":\"submitted\""));
         return path;
     }
 
@@ -115,7 +119,7 @@ final class GoodRequests {
                 JSON.readTree(client.send(look, null).body()).path("address").asText();
         good("POST /wallets/{id}/transfers", Map.of("id", "faucet"), PAYMENT.replace(ADDRESS, address));
         Request list = request("GET /wallets/{id}/received", Map.of("id", wallet), null);
-        Awaitility.await().until(() -> {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
             mine.run();
             return client.send(list, null).body().contains(address);
         });

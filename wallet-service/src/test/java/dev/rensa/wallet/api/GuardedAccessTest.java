@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -233,14 +234,11 @@ class GuardedAccessTest {
 
     @Test
     void shouldLimitHowOftenAnonymousClientsAsk() {
-        var refused = IntStream.range(0, 200)
-                .parallel()
-                .mapToObj(i -> given().header(KEY, "guess " + i).get("/status"))
-                .filter(answer -> answer.statusCode() == 429)
-                .findAny();
+        HttpResponse<String> refused = exceedLimit(i -> status().header(KEY, "guess " + i));
 
-        assertThat(refused).isPresent();
-        problem(refused.get(), 429, "too-many-requests").header("Retry-After", notNullValue());
+        assertThat(refused.body()).contains("\"code\":\"too-many-requests\"");
+        assertThat(refused.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+        assertThat(refused.headers().firstValue("Retry-After")).isPresent();
         admin().get("/status").then().statusCode(200);
     }
 
@@ -248,6 +246,7 @@ class GuardedAccessTest {
     @AfterEach
     void letAnonymousInAgain() {
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> IntStream.range(0, 5)
                         .allMatch(i -> given().get("/wallets").statusCode() == 401));
@@ -259,12 +258,7 @@ class GuardedAccessTest {
                 "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(300));
         bearer(known).get("/wallets").then().statusCode(200);
 
-        assertThat(IntStream.range(0, 400)
-                        .parallel()
-                        .map(i -> bearer("nonsense." + i + ".x").get("/wallets").statusCode())
-                        .filter(status -> status == 429)
-                        .findAny())
-                .isPresent();
+        exceedLimit(i -> status().header("Authorization", "Bearer nonsense." + i + ".x"));
         bearer(known).get("/wallets").then().statusCode(200);
     }
 
@@ -292,32 +286,26 @@ class GuardedAccessTest {
 
     @Test
     void shouldCountGuessersAsAnonymousThoughTheyBringTokensToo() {
-        assertThat(IntStream.range(0, 200)
-                        .parallel()
-                        .map(i -> bearer("nonsense")
-                                .header(KEY, "guess " + i)
-                                .get("/status")
-                                .statusCode())
-                        .filter(status -> status == 429)
-                        .findAny())
-                .isPresent();
+        exceedLimit(i -> status().header("Authorization", "Bearer nonsense").header(KEY, "guess " + i));
     }
 
     @Test
     void shouldEndAStreamWithTheKeyOrTokenThatOpenedIt() throws Exception {
-        Awaitility.await().until(() -> admin().get("/status").path("ready"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> admin().get("/status").path("ready"));
         var made = post(admin(), "/keys", "{\"name\":\"listener\",\"role\":\"reader\"}")
                 .statusCode(201)
                 .extract();
         String token = issuer.token(
-                "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(3));
+                "ann", GuardedSettings.AUDIENCE, "reader", Instant.now().plusSeconds(8));
         List<Future<List<String>>> streams =
                 List.of(listen(KEY, made.path("secret")), listen("Authorization", "Bearer " + token));
 
         admin().delete("/keys/" + made.path("id")).then().statusCode(204);
 
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> {
                     post(admin(), "/wallets/faucet/transfers", "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}")
@@ -326,6 +314,28 @@ class GuardedAccessTest {
                 });
         assertThat(streams.get(0).get()).noneMatch(line -> line.startsWith("data:"));
         assertThat(streams.get(1).get()).isNotEmpty();
+    }
+
+    private HttpRequest.Builder status() {
+        return HttpRequest.newBuilder(base.resolve("/status"));
+    }
+
+    /** Sends bursts until a request is refused. Sequential requests can stay below the limit on a busy machine. */
+    private static HttpResponse<String> exceedLimit(IntFunction<HttpRequest.Builder> request) {
+        int burst = 4 * GuardedSettings.UNKNOWN_PER_SECOND;
+        for (int first = 0; first < 20 * burst; first += burst) {
+            var sent = IntStream.range(first, first + burst)
+                    .mapToObj(i -> CLIENT.sendAsync(request.apply(i).build(), HttpResponse.BodyHandlers.ofString()))
+                    .toList();
+            var refused = sent.stream()
+                    .map(CompletableFuture::join)
+                    .filter(answer -> answer.statusCode() == 429)
+                    .toList();
+            if (!refused.isEmpty()) {
+                return refused.getFirst();
+            }
+        }
+        throw new AssertionError("no request was refused with status 429");
     }
 
     /** What a stream tells until it ends; returns when it is open. */

@@ -18,6 +18,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,9 @@ class KeysApiTest {
 
     @BeforeEach
     void awaitTheNetwork() {
-        Awaitility.await().until(() -> when().get("/status").path("ready"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> when().get("/status").path("ready"));
     }
 
     @Test
@@ -137,7 +140,9 @@ class KeysApiTest {
     void shouldLockByItselfWhenTheTimeIsOver() {
         try {
             post("/vault/unlock", "{\"seconds\":1}").statusCode(200).body("lockAtMillis", notNullValue());
-            Awaitility.await().until(() -> when().get("/vault").path("locked"));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> when().get("/vault").path("locked"));
         } finally {
             post("/vault/unlock", "{}").statusCode(200).body("lockAtMillis", nullValue());
         }

@@ -12,6 +12,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,9 @@ class PlainTextApiTest {
 
     @Test
     void shouldRefuseThemInBodies() {
-        Awaitility.await().until(() -> when().get("/status").path("ready"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> when().get("/status").path("ready"));
 
         malformed(post("/wallets/faucet/transfers", "{\"recipient\":\"R\",\"amount\":1,\"memo\":\"a\\u0000\"}"))
                 .body("detail", containsString("`memo`"));

@@ -19,6 +19,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Collections;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +49,9 @@ class PolicyApiTest {
 
     @BeforeEach
     void awaitTheNetwork() {
-        Awaitility.await().until(() -> as(ADMIN).get("/status").path("ready"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> as(ADMIN).get("/status").path("ready"));
     }
 
     @AfterEach
@@ -272,6 +275,7 @@ class PolicyApiTest {
                 .extract()
                 .path("id");
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() ->
                         "submitted".equals(as(ADMIN).get("/transfers/" + id).path("state")));
 

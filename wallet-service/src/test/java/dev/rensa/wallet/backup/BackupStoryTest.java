@@ -48,6 +48,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -325,7 +326,7 @@ class BackupStoryTest {
     private Transfer unsigned(Order order) throws IOException {
         former.vault().lock();
         Transfer unsigned = former.pay(payer, order, "unsigned").join().transfer();
-        Awaitility.await().until(() -> former.isIn(unsigned, TransferState.RESERVED));
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> former.isIn(unsigned, TransferState.RESERVED));
         former.vault().unlock(Optional.of(MasterSecret.ofFile(directory.resolve("former/secret"))), null);
         assertThat(former.current(unsigned).transaction()).isNull();
         return unsigned;

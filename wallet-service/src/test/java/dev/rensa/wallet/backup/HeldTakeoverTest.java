@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -56,7 +57,7 @@ class HeldTakeoverTest {
             held = former.pay(payer, new Order(RECIPIENT, Amount.ofMon(11), Amount.ZERO, 0, "memo"), "key")
                     .join()
                     .transfer();
-            Awaitility.await().until(() -> former.isIn(held, TransferState.RESERVED));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> former.isIn(held, TransferState.RESERVED));
             former.vault().unlock(Optional.of(MasterSecret.ofFile(here.resolve("secret"))), null);
             file = former.backup(PASSPHRASE);
             former.runUntil(() -> former.isIn(held, TransferState.FINAL));

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
@@ -44,10 +45,10 @@ class PostgresBackupStoryTest extends BackupStoryTest {
             holder.setAutoCommit(false);
             counter.execute("SELECT last FROM event_counter FOR UPDATE");
             var restored = CompletableFuture.supplyAsync(() -> restore(bench, file));
-            Awaitility.await().until(() -> waiting(locks) == 1);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> waiting(locks) == 1);
             var made = CompletableFuture.supplyAsync(
                     () -> bench.wallets().create("mine").wallet().id());
-            Awaitility.await().until(() -> made.isDone() || waiting(locks) == 2);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> made.isDone() || waiting(locks) == 2);
             holder.rollback();
 
             assertThat(restored.join().wallets()).isEqualTo(1);

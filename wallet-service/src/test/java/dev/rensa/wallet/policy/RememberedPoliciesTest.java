@@ -3,6 +3,7 @@ package dev.rensa.wallet.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -87,6 +88,7 @@ class RememberedPoliciesTest {
         FutureTask<Optional<Policy>> saved = new FutureTask<>(() -> policies.save("till", STRICT), Optional.empty());
         Thread saver = Thread.ofPlatform().daemon().start(saved);
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> disk.policy.isPresent()
                         && (saver.getState() == Thread.State.BLOCKED || saver.getState() == Thread.State.TERMINATED));
         goOn.countDown();

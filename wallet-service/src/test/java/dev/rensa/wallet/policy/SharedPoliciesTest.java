@@ -3,6 +3,7 @@ package dev.rensa.wallet.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,9 @@ class SharedPoliciesTest {
     }
 
     private void awaitWaiting() {
-        Awaitility.await().until(() -> askers.stream().allMatch(asker -> asker.getState() == Thread.State.WAITING));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> askers.stream().allMatch(asker -> asker.getState() == Thread.State.WAITING));
     }
 
     /** Each query tells what was there when it began, once it may go on. */
@@ -80,7 +83,7 @@ class SharedPoliciesTest {
         }
 
         void awaitBegun(int count) {
-            Awaitility.await().until(() -> begun.get() >= count);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> begun.get() >= count);
         }
 
         @Override

@@ -43,7 +43,7 @@ class ReceivedStoryTest {
 
     private final FakeChain chain = FakeChain.development();
     private final FakeNode node = new FakeNode("a", chain);
-    private final PrivateKey anonymous = PrivateKey.of(
+    private final PrivateKey outsider = PrivateKey.of(
             new byte[] {1, 2, 3, 4, 5, 6, 7, 8, 1, 2, 3, 4, 5, 6, 7, 8, 1, 2, 3, 4, 5, 6, 7, 8, 1, 2, 3, 4, 5, 6, 7, 8
             });
     private TestDatabase home;
@@ -60,7 +60,7 @@ class ReceivedStoryTest {
         home = database(directory);
         bench = new WalletBench(home, directory, chain, List.of(node));
         shop = bench.wallets().create("shop").wallet().accounts().getFirst();
-        chain.fund(anonymous.publicKey(), 1_000_000);
+        chain.fund(outsider.publicKey(), 1_000_000);
         chain.mine();
         bench.round();
     }
@@ -78,7 +78,7 @@ class ReceivedStoryTest {
 
         ReceivedPayment mined = received(shop.wallet()).getFirst();
         assertThat(mined.id().toHex()).isEqualTo(paid.id().toHex());
-        assertThat(mined.sender()).isEqualTo(anonymous.publicKey());
+        assertThat(mined.sender()).isEqualTo(outsider.publicKey());
         assertThat(mined.amount()).isEqualTo(Amount.ofMon(150));
         assertThat(mined.memo()).isEqualTo("order 4711");
         assertThat(mined.height()).isEqualTo(chain.height());
@@ -314,14 +314,10 @@ class ReceivedStoryTest {
 
     private Transaction send(PublicKey recipient, long mon, String memo, long fee) {
         Transaction transaction = TransferBody.of(
-                        Genesis.networkId(chain.network()),
-                        anonymous.publicKey(),
-                        nonce++,
-                        recipient,
-                        Amount.ofMon(mon))
+                        Genesis.networkId(chain.network()), outsider.publicKey(), nonce++, recipient, Amount.ofMon(mon))
                 .withFee(Amount.ofMon(fee))
                 .withMemo(memo)
-                .sign(anonymous, chain.network(), new byte[32]);
+                .sign(outsider, chain.network(), new byte[32]);
         assertThat(chain.submit(List.of(transaction)).rejected()).isZero();
         return transaction;
     }

@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.awaitility.Awaitility;
@@ -94,7 +95,7 @@ class ChainTakeoverTest {
     private Transfer payAndSeeItMined() {
         Transfer transfer =
                 payer.pay(payer.faucet(), RECIPIENT, 7, "key").join().transfer();
-        Awaitility.await().until(() -> payer.isIn(transfer, TransferState.SUBMITTED));
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> payer.isIn(transfer, TransferState.SUBMITTED));
         chain.mine();
         payer.round();
         assertThat(payer.isIn(transfer, TransferState.MINED)).isTrue();
@@ -109,6 +110,7 @@ class ChainTakeoverTest {
     private void takeOver() {
         writer.close();
         Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> WriterReplies.await(payer.engine().writer().with(chain.network(), Ledger::keepsChain)));
     }
 

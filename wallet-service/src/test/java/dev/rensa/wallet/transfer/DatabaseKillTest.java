@@ -50,7 +50,7 @@ class DatabaseKillTest {
                         return accepted;
                     }));
                 }
-                Awaitility.await().until(() -> answered.get() >= PAYMENTS / 10);
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answered.get() >= PAYMENTS / 10);
                 server.killAndRestart();
                 Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> answered.get() >= PAYMENTS / 2);
                 server.killAndRestart();

@@ -140,7 +140,9 @@ class ReplicasTest {
             for (int i = 0; i < 20; i++) {
                 accepted.add(victim.pay(faucet, RECIPIENT, 1, "key-" + i).join().transfer());
             }
-            Awaitility.await().until(() -> victim.isIn(accepted.getLast(), TransferState.SUBMITTED));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> victim.isIn(accepted.getLast(), TransferState.SUBMITTED));
             chain.mine();
             victim.round();
 

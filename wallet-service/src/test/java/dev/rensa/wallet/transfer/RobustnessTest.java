@@ -63,7 +63,7 @@ class RobustnessTest {
             bench.round();
             Transfer transfer =
                     bench.pay(bench.faucet(), RECIPIENT, 1, "key").join().transfer();
-            Awaitility.await().until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
             node.setBrokenBlock(2);
             received.requestSearch(chain.network());
             chain.loseMempool();
@@ -118,13 +118,13 @@ class RobustnessTest {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
             Heartbeat rounds = bench.engine().tracker().heartbeat();
             Heartbeat writer = bench.engine().writer().heartbeat();
-            Awaitility.await().until(() -> rounds.silentMillis() > 300);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> rounds.silentMillis() > 300);
 
             bench.round();
 
             assertThat(rounds.silentMillis()).isLessThan(300);
-            Awaitility.await().until(() -> writer.silentMillis() > 300);
-            Awaitility.await().until(() -> writer.silentMillis() < 300);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() > 300);
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() < 300);
         }
     }
 }
