@@ -291,7 +291,7 @@ class BackupStoryTest {
         assertThatThrownBy(() -> next.restore(file, "another passphrase")).hasMessageContaining("passphrase");
         assertThatThrownBy(() -> next.restore(Arrays.copyOf(file, file.length - 1), PASSPHRASE))
                 .hasMessageContaining("truncated");
-        assertThatThrownBy(() -> next.restore(changed, PASSPHRASE)).hasMessageContaining("changed");
+        assertThatThrownBy(() -> next.restore(changed, PASSPHRASE)).hasMessageContaining("damaged");
 
         assertThat(Rows.of(next.database())).isEqualTo(before);
         assertThat(new String(file, StandardCharsets.ISO_8859_1)).doesNotContain("till", "RFC");

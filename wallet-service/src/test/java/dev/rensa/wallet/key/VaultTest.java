@@ -51,7 +51,7 @@ class VaultTest {
 
         assertThatThrownBy(() -> open(database, MasterSecret.ofPassphrase("open wheat")))
                 .isInstanceOf(VaultException.class)
-                .hasMessageContaining("passphrase does not open")
+                .hasMessageContaining("passphrase does not decrypt")
                 .hasMessageNotContaining("wheat");
     }
 

@@ -107,7 +107,7 @@ class SharedCommitTest {
         Transfer second = asked.get(1).join().transfer();
 
         // The one in their midst that cannot be paid takes nothing from the others.
-        assertThatThrownBy(asked.getLast()::join).hasMessageContaining("are free");
+        assertThatThrownBy(asked.getLast()::join).hasMessageContaining("available");
         List<TransferEvent> story = bench.store().history(second.id());
 
         assertThat(story.subList(0, 3))
