@@ -158,7 +158,7 @@
 
     <build>
         <plugins>
-            <!-- What builds images packages the services anew, so it comes last, when no other test uses them. -->
+            <!-- Image tests package the services again, so they run last, when no other test uses them. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>

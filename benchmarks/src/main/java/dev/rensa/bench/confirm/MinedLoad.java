@@ -97,7 +97,7 @@ final class MinedLoad {
         return transfersUpTo.get((int) height);
     }
 
-    /** Time from sending a transfer to seeing its block, behind the warm-up. */
+    /** Time from sending a transfer to seeing its block, after the warm-up. */
     Percentiles waiting() {
         return waiting;
     }

@@ -34,9 +34,9 @@ public final class Throughput {
      * @param blocks found in that time
      * @param mined transfers in blocks once everything was mined, those of the warm-up included
      * @param refused how often a transfer was refused
-     * @param p50Millis median time from sending a transfer to seeing its block, behind the warm-up
-     * @param nodeMicros CPU time of one node a mined transfer, behind the warm-up
-     * @param loadMicros CPU time of this process a mined transfer, behind the warm-up
+     * @param p50Millis median time from sending a transfer to seeing its block, after the warm-up
+     * @param nodeMicros CPU time of one node per mined transfer, after the warm-up
+     * @param loadMicros CPU time of this process per mined transfer, after the warm-up
      */
     public record Result(
             double perSecond,
@@ -116,7 +116,7 @@ public final class Throughput {
                 watches.getFirst().sightings(),
                 begin.head().height());
         if (!mined.faults().isEmpty()) {
-            throw new IllegalStateException("Something was lost: " + mined.faults() + ". " + network.summary());
+            throw new IllegalStateException("The chain does not match the accepted transfers: " + mined.faults() + ". " + network.summary());
         }
         double seconds = (end.nanos() - begin.head().nanos()) / 1e9;
         long before = mined.transfersUpTo(begin.head().height());

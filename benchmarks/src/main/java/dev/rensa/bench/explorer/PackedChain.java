@@ -101,7 +101,7 @@ final class PackedChain {
         return height >= 0 && height < entries.size() ? Optional.of(entries.get((int) height)) : Optional.empty();
     }
 
-    /** Whole blocks behind each other, from a height on; empty above the tip. */
+    /** Consecutive whole blocks, from a height on; empty above the tip. */
     synchronized List<byte[]> page(long from, int limit) {
         List<byte[]> page = new ArrayList<>();
         int bytes = 0;

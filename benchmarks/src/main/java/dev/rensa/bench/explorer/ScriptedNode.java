@@ -69,7 +69,7 @@ final class ScriptedNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Takes a block for its head and tells whoever listens. */
+    /** Makes a block the head and notifies the listeners. */
     synchronized void take(PackedChain.Entry block) {
         head = block;
         String data = json(new BlockConnected(

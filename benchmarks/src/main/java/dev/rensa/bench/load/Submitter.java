@@ -98,7 +98,7 @@ public final class Submitter implements Callable<Submitter> {
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }
-        throw new IllegalStateException(node + " refuses transfers of the load for good: " + why);
+        throw new IllegalStateException(node + " permanently rejected benchmark transfers: " + why);
     }
 
     private static byte[] rejected(byte[] packed, List<BatchView.RejectedView> rejections) {

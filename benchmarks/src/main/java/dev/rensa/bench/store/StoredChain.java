@@ -33,7 +33,7 @@ public final class StoredChain implements AutoCloseable {
      * @param dataDirectory the node's {@code rensa.data-dir}
      */
     public StoredChain(Path dataDirectory, Genesis genesis, PublicKey miner) {
-        // Not synced: a store that a crash of this machine spoils is made anew.
+        // Not synced: the store is created again if a crash damages it.
         this.storage = RocksStorage.open(dataDirectory.resolve("chain"), false);
         this.chain = Chain.open(genesis, storage, MAX_REORGANISATION);
         this.miner = miner;
@@ -58,7 +58,7 @@ public final class StoredChain implements AutoCloseable {
     public void connect(Block block) {
         BlockOutcome outcome = chain.acceptBlock(block, block.header().timestampMillis());
         if (!(outcome instanceof BlockOutcome.Connected)) {
-            throw new IllegalStateException("a block that was just made is not connected: " + outcome);
+            throw new IllegalStateException("could not connect a generated block: " + outcome);
         }
     }
 

@@ -163,7 +163,7 @@ public final class SubmissionBench {
         try {
             return JSON.writeValueAsString(request);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a request can be written", e);
+            throw new IllegalStateException("could not write a request as JSON", e);
         }
     }
 }

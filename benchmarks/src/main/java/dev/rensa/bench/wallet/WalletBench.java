@@ -34,7 +34,7 @@ public final class WalletBench {
     /** Orders before the measured ones, in transfers of one round: the JVMs' compilers take a fifth of the machine at first. */
     private static final int WARM_UP = 2;
 
-    /** Measured one behind the other. */
+    /** Measured one after the other. */
     private static final int ROUNDS = 3;
 
     private final Report report;

@@ -31,7 +31,7 @@ final class Inputs {
     static long height(String text) {
         if (!HEIGHT.matcher(text).matches()) {
             throw ProblemException.badRequest(
-                    "invalid-height", quote(text) + " is not a height: that is a whole number from 0 on.");
+                    "invalid-height", quote(text) + " is not a height: expected a whole number, 0 or more.");
         }
         return Long.parseLong(text);
     }
@@ -40,7 +40,7 @@ final class Inputs {
         if (text.length() > 9 || !HEIGHT.matcher(text).matches()) {
             throw ProblemException.badRequest(
                     "invalid-position",
-                    quote(text) + " is not a position in a block: that is a whole number from 0 on.");
+                    quote(text) + " is not a position in a block: expected a whole number, 0 or more.");
         }
         return Integer.parseInt(text);
     }
@@ -100,7 +100,7 @@ final class Inputs {
         if (!HASH.matcher(text).matches()) {
             throw ProblemException.badRequest(
                     "invalid-hash",
-                    quote(text) + " is not a " + what + ": that has 64 hexadecimal digits, this has " + text.length()
+                    quote(text) + " is not a " + what + ": expected 64 hexadecimal digits, got " + text.length()
                             + " characters.");
         }
         return text;

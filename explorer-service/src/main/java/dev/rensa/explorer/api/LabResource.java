@@ -194,7 +194,7 @@ public class LabResource {
     private static void requireTime(@Nullable Long seconds) {
         if (seconds != null && (seconds < 1 || seconds > MAX_SECONDS)) {
             throw ProblemException.badRequest(
-                    "out-of-range", "forSeconds is 1 to " + MAX_SECONDS + ", not " + seconds + ".");
+                    "out-of-range", "forSeconds must be from 1 to " + MAX_SECONDS + ", not " + seconds + ".");
         }
     }
 

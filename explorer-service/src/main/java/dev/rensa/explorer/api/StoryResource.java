@@ -109,8 +109,7 @@ public class StoryResource {
     public StoryView next(@Context HttpServerRequest request) {
         guard.check(request);
         if (!book.next()) {
-            throw ProblemException.conflict(
-                    "no-step", "There is no story, one of its steps is under way, or it is over.");
+            throw ProblemException.conflict("no-step", "The story has not started, is running a step, or has ended.");
         }
         reader.changed();
         return story();

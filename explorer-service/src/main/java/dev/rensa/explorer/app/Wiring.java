@@ -125,7 +125,7 @@ class Wiring {
     @Singleton
     WriterLease lease(ExplorerConfig config, Database database) {
         if (config.lease().compareTo(SHORTEST_LEASE) < 0) {
-            throw new IllegalArgumentException("rensa.explorer.lease is at least " + SHORTEST_LEASE.toSeconds()
+            throw new IllegalArgumentException("rensa.explorer.lease must be at least " + SHORTEST_LEASE.toSeconds()
                     + " s: the lease must outlast normal pauses of the process");
         }
         return new WriterLease(database, config.lease(), System::nanoTime);
@@ -229,7 +229,7 @@ class Wiring {
             PassportBook passports) {
         if (config.history().compareTo(SHORTEST_HISTORY) < 0 || config.history().compareTo(LONGEST_HISTORY) > 0) {
             throw new IllegalArgumentException(
-                    "rensa.explorer.history is 1 minute to 60 days, not " + config.history());
+                    "rensa.explorer.history must be 1 minute to 60 days, not " + config.history());
         }
         if (config.historyEntries() < LEAST_ENTRIES || config.historyEntries() > MOST_ENTRIES) {
             throw new IllegalArgumentException("rensa.explorer.history-entries is " + LEAST_ENTRIES + " to "

@@ -117,7 +117,8 @@ public final class Odds {
             throw new IllegalArgumentException("a share is 0 to 1, not " + share);
         }
         if (blocks < 0 || blocks > MAX_CONFIRMATIONS) {
-            throw new IllegalArgumentException("confirmations are 0 to " + MAX_CONFIRMATIONS + ", not " + blocks);
+            throw new IllegalArgumentException(
+                    "confirmations must be from 0 to " + MAX_CONFIRMATIONS + ", not " + blocks);
         }
     }
 

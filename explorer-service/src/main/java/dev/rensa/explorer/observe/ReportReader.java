@@ -50,7 +50,7 @@ public final class ReportReader {
      */
     public static Work work(String decimal) {
         if (decimal.length() > MAX_WORK_DIGITS) {
-            throw new IllegalArgumentException("work has at most " + MAX_WORK_DIGITS + " digits");
+            throw new IllegalArgumentException("work must have at most " + MAX_WORK_DIGITS + " digits");
         }
         return new Work(new BigInteger(decimal));
     }

@@ -55,7 +55,7 @@ public final class ServiceProcess {
     /**
      * Starts a service by way of another program, which must become the JVM and not its parent.
      *
-     * @param launcher that program with its arguments; the JVM's command line is put behind them
+     * @param launcher that program with its arguments; the JVM's command line is appended
      */
     public static ServiceProcess startBy(
             List<String> launcher,

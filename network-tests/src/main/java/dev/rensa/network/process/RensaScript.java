@@ -44,7 +44,7 @@ public final class RensaScript {
         return new RensaScript(script, changed);
     }
 
-    /** Runs a command to its end; whoever answers its questions has nothing to say. */
+    /** Runs a command to completion with empty standard input. */
     public Outcome run(String... arguments) {
         return runAnswering("", arguments);
     }

@@ -151,7 +151,7 @@ class ImagesIT {
         ContainerEngine.Answer user = once("--entrypoint", "id", image("node"), "-u");
         assertThat(user.orFail().strip()).isEqualTo("10001");
 
-        // What stands behind the image is the program's own command line.
+        // Arguments after the image name go to the program.
         ContainerEngine.Answer verify = once(
                 "--read-only",
                 "--cap-drop",

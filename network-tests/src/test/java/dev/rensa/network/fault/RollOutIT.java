@@ -67,7 +67,7 @@ class RollOutIT {
 
     private static void replace(LocalNode node, TransferLoad load) {
         assertThat(node.terminate(STOP_BOUND)).as(node.name()).isEqualTo(TERMINATED);
-        // Whoever sends notices nothing.
+        // Clients that send transfers are not affected.
         load.awaitFurther(TRANSFERS_MEANWHILE);
         node.start(BACK_SOON);
         node.awaitReady();

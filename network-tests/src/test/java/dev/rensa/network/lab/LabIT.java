@@ -18,7 +18,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A network of three nodes is broken and mended through its explorer, and tells the story of a double spend. */
+/** Splits and reconnects three nodes through the explorer, and runs the double-spend demonstration. */
 class LabIT {
     private static final long EXPECTED_HASHES = 30_000;
     private static final String KEY = "only for this test";

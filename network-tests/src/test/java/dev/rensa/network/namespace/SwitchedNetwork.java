@@ -122,7 +122,7 @@ final class SwitchedNetwork implements AutoCloseable {
         Command.ip(hub(), "link set cable up");
     }
 
-    /** Address at which all machines and this process reach whoever listens there in {@link #hub}. */
+    /** Address at which all machines and this process reach a server that listens in {@link #hub}. */
     String nameServer() {
         return desk + "2";
     }

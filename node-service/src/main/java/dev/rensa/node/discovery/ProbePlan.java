@@ -142,7 +142,7 @@ public record ProbePlan(List<String> hosts, List<Integer> ports) {
         try {
             return InetAddress.getByAddress(bytes).getHostAddress();
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address has 4 or 16 bytes", e);
+            throw new IllegalStateException("an address must have 4 or 16 bytes", e);
         }
     }
 

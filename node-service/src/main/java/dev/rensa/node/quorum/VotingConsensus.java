@@ -128,7 +128,7 @@ public final class VotingConsensus extends FinalHeaderRules {
                 return rejected("block " + hash + " names slot " + slot + ", which is over");
             }
             if (!isTruthful(reached, header)) {
-                return rejected("block " + hash + " says wrongly whether it changes the validators");
+                return rejected("block " + hash + " has a wrong validator-change flag");
             }
             EpochState after = after(reached, hash, header);
             Certificate certificate = offered.get(hash);

@@ -65,7 +65,7 @@ public class ContactResource {
         PublicKey key = RequestReader.address(request.address(), "address", presenter.prefix());
         String note = request.note() == null ? "" : request.note().strip();
         if (note.length() > Contact.MAX_NOTE_LENGTH) {
-            throw ApiProblem.malformed("the field `note` has at most " + Contact.MAX_NOTE_LENGTH + " characters");
+            throw ApiProblem.malformed("the field `note` may have at most " + Contact.MAX_NOTE_LENGTH + " characters");
         }
         Optional<Contact> former = contacts.find(label);
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);

@@ -99,7 +99,8 @@ public class PolicyResource {
             return Set.of();
         }
         if (addresses.size() > Policy.MAX_RECIPIENTS) {
-            throw ApiProblem.malformed("the field `recipients` holds at most " + Policy.MAX_RECIPIENTS + " addresses");
+            throw ApiProblem.malformed(
+                    "the field `recipients` may have at most " + Policy.MAX_RECIPIENTS + " addresses");
         }
         Set<PublicKey> keys = new HashSet<>();
         for (String address : addresses) {

@@ -153,7 +153,7 @@ public class VaultResource {
     private static Optional<MasterSecret> optional(@Nullable String passphrase, String field) {
         if (passphrase != null && passphrase.length() > Vault.MAX_PASSPHRASE_LENGTH) {
             throw ApiProblem.malformed(
-                    "the field `" + field + "` has at most " + Vault.MAX_PASSPHRASE_LENGTH + " characters");
+                    "the field `" + field + "` may have at most " + Vault.MAX_PASSPHRASE_LENGTH + " characters");
         }
         return Optional.ofNullable(passphrase).map(MasterSecret::ofPassphrase);
     }

@@ -71,7 +71,7 @@ final class WalletMaker {
     private static char[] passphrase(@Nullable String passphrase) {
         if (passphrase != null && passphrase.length() > WalletSecret.MAX_PASSPHRASE_LENGTH) {
             throw ApiProblem.malformed(
-                    "the field `passphrase` has at most " + WalletSecret.MAX_PASSPHRASE_LENGTH + " characters");
+                    "the field `passphrase` may have at most " + WalletSecret.MAX_PASSPHRASE_LENGTH + " characters");
         }
         return passphrase == null ? new char[0] : passphrase.toCharArray();
     }
