@@ -138,6 +138,8 @@ class QuorumIT {
         restart(List.of(victim));
         awaitFinal(highest() + 5);
 
+        Await.until("it votes again", FINAL_BOUND, this::describe, () -> victim.metric("rensa_quorum_voting") == 1);
+
         // Without another one the returned validator is needed for every quorum.
         network.nodes().get((number + 1) % VALIDATORS).kill();
         awaitFinal(highest() + 2);

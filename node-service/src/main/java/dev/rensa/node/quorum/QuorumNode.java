@@ -188,7 +188,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** Lets a validator vote that lacks its history, because an operator knows that it cannot contradict itself. */
     public void permitVoting() {
-        validator.permitFrom(validator.slot() + 1);
+        validator.resume();
     }
 
     /** Lets this validator neither propose nor vote, or lets it go on. Not voting never harms the ledger. */
@@ -240,7 +240,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         switch (message) {
             case Message.Consensus consensusMessage -> received(link, consensusMessage);
             case Message.CompactBlock compact
-            when isProposal(link, compact) -> proposals.received(link, compact).ifPresent(validator::proposed);
+            when isProposal(link, compact) -> {
+                // A removed validator may not know yet that it is one no longer.
+                if (isValidator(link)) {
+                    proposals.received(link, compact).ifPresent(validator::proposed);
+                }
+            }
             case Message.BlockTransactions answer
             when proposals.isExpected(link, answer.block()) ->
                 proposals.received(link, answer).ifPresent(validator::proposed);
@@ -259,8 +264,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /** A block without a certificate, which a validator proposes. */
     private boolean isProposal(PeerLink link, Message.CompactBlock compact) {
         BlockHash hash = compact.header().hash();
-        return isValidator(link)
-                && !offered.getOrDefault(link.key(), Map.of()).containsKey(hash)
+        return !offered.getOrDefault(link.key(), Map.of()).containsKey(hash)
                 && chain.find(hash).isEmpty();
     }
 

@@ -100,7 +100,7 @@ final class Slots {
     Optional<BlockHash> undecided() {
         for (long slot = current - 1; slot > finalSlot; slot--) {
             Optional<BlockHash> notarized = at(slot).notarized();
-            if (notarized.isPresent()) {
+            if (notarized.isPresent() && !at(slot).isSkipped()) {
                 return notarized.filter(block -> !block.equals(head));
             }
         }

@@ -139,6 +139,9 @@ final class Validator {
         slots = new Slots(validators(), reached.tip(), reached.tipSlot());
         if (!isNewEpoch) {
             before.certificatesFrom(reached.tipSlot() + 1).forEach(slots::add);
+        } else if (own.highestSlot() == 0) {
+            // It took the network for new, but a whole epoch has passed without a vote from this volume.
+            mayVote = false;
         }
         later.forEach(slots::add);
         own.keepOnlyAfter(reached);
@@ -196,7 +199,9 @@ final class Validator {
         if (!statement.epoch().equals(epochId)
                 || !slots.isOpen(statement.slot())
                 || !validators().contains(vote.validator())) {
-            if (recent.compare(vote) && vote.validator().equals(self)) {
+            // A restored copy is far behind when a peer returns its newest vote.
+            boolean isEvidence = recent.compare(vote);
+            if (vote.validator().equals(self) && (isEvidence || (!mayVote && vote.isSignedFor(networkHash)))) {
                 receivedOwn(vote);
             }
             return;
@@ -275,8 +280,19 @@ final class Validator {
         repeat();
     }
 
-    /** Lets this validator vote from a slot on. */
-    void permitFrom(long slot) {
+    /** Votes in the current slot on an operator's order. Its votes that peers have returned become its history. */
+    void resume() {
+        own.add(
+                slots.votesAfter(slots.finalSlot()).stream()
+                        .filter(vote ->
+                                vote.validator().equals(self) && !own.all().contains(vote))
+                        .toList(),
+                Optional.empty());
+        own.permitFrom(slots.current());
+        mayVote = true;
+    }
+
+    private void permitFrom(long slot) {
         mayVote = true;
         if (slot > 0) {
             events.historyMissing(self, slot);
@@ -353,6 +369,7 @@ final class Validator {
         Optional<BlockHash> undecided = slots.undecided();
         long now = node.nowMillis();
         if (undecided.isPresent()) {
+            undecided.filter(hash -> !candidates.containsKey(hash)).ifPresent(node::request);
             return timer.mayProposeAgain() ? undecided.filter(this::isValid) : Optional.empty();
         }
         // A validator that skips this slot has work that this node does not know of.

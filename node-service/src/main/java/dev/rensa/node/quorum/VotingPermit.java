@@ -52,7 +52,12 @@ final class VotingPermit {
         }
         boolean isComplete = hasHistory
                 ? highestSlot >= heardSlot
-                : isNew && heardSlot == 0 && answers.values().stream().allMatch(answer -> answer.height() == height);
+                : isNew
+                        && heardSlot == 0
+                        && answers.values().stream()
+                                        .filter(answer -> answer.height() == height)
+                                        .count()
+                                >= validators.quorum() - 1;
         if (isComplete) {
             return OptionalLong.of(0);
         }

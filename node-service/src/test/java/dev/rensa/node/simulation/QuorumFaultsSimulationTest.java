@@ -89,6 +89,28 @@ class QuorumFaultsSimulationTest {
     }
 
     @Test
+    void shouldVoteWithoutAHistoryWhenTheOperatorOrdersIt() {
+        Seeds.playValidators(2, (world, random) -> {
+            world.network().mesh().start();
+            world.addNodes(2).transferEvery(500).runFor(random.nextInt(8_000, 10_000));
+            SimulatedNode victim = world.nodes().getLast();
+            world.nextFinalMillis();
+            world.settle();
+            victim.loseDisk();
+            victim.start();
+            world.runFor(30_000);
+            assertThat(victim.quorum().orElseThrow().standing().isVoting()).isFalse();
+
+            victim.quorum().orElseThrow().permitVoting();
+
+            assertThat(world.nextFinalMillis()).isLessThan(10_000);
+            world.settle();
+            world.checkEverything();
+            assertThat(world.accused()).isEmpty();
+        });
+    }
+
+    @Test
     void shouldFinalizeWithinTenSecondsAfterTenMinutesWithoutAQuorum() {
         Seeds.playValidators(4, (world, random) -> {
             world.network().mesh().start();
