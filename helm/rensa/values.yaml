@@ -346,5 +346,5 @@ monitoring:
       grafana_dashboard: "1"
 
 tests:
-  # -- Whether to install `helm test`, which makes a payment and checks it on every node. Needs `wallet.admin.existingSecret`
+  # -- Whether to install `helm test`, which checks a payment, or a new final block, on every node. Needs `wallet.admin.existingSecret`
   enabled: true

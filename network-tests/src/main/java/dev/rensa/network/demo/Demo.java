@@ -28,11 +28,11 @@ public final class Demo {
     private static boolean play(Path script, Path settingsFile, PrintStream out) {
         NetworkSettings settings = NetworkSettings.read(settingsFile);
         RensaScript rensa = RensaScript.at(script);
-        StoryPrinter narrator = new StoryPrinter(out);
+        StoryPrinter printer = new StoryPrinter(out);
         try {
-            Stage stage = new Stage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, narrator);
+            Stage stage = new Stage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, printer);
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {
-                narrator.tell(new FinalityStory(stage).steps());
+                printer.tell(new FinalityStory(stage).steps());
             } else {
                 playWithMiners(stage);
             }
@@ -48,7 +48,7 @@ public final class Demo {
     private static void playWithMiners(Stage stage) {
         TransferStory story = new TransferStory(stage);
         try {
-            stage.narrator().tell(story.steps());
+            stage.printer().tell(story.steps());
         } finally {
             story.tidyUp();
         }

@@ -21,7 +21,7 @@ final class FinalityStory {
     private static final Amount HALF_A_COIN = Amount.ofCoins("0.5");
 
     private final Stage stage;
-    private final StoryPrinter narrator;
+    private final StoryPrinter printer;
 
     /** Filled by the first steps, for the later ones. */
     private WalletAccount a = WalletAccount.NONE;
@@ -34,7 +34,7 @@ final class FinalityStory {
 
     FinalityStory(Stage stage) {
         this.stage = stage;
-        this.narrator = stage.narrator();
+        this.printer = stage.printer();
     }
 
     List<Step> steps() {
@@ -61,7 +61,7 @@ final class FinalityStory {
                 () -> stage.nodes().stream()
                         .allMatch(node -> Stage.balance(node, a).equals(funded)),
                 () -> "The coins are not on every node");
-        narrator.say("Every node says after %s: A has %s", inSeconds(taken), Stage.coins(funded));
+        printer.say("Every node says after %s: A has %s", inSeconds(taken), Stage.coins(funded));
     }
 
     private void payAndWait(WalletAccount from, WalletAccount to, Amount amount, List<NodeClient> among) {
@@ -70,8 +70,8 @@ final class FinalityStory {
                 Stage.GOSSIP_LIMIT,
                 () -> among.stream().allMatch(this::isFinal),
                 () -> "The payment did not become final on every node");
-        narrator.say("Transaction %s", transaction);
-        narrator.say("is final on %s, %s after the wallet had submitted it.", Stage.names(among), inSeconds(taken));
+        printer.say("Transaction %s", transaction);
+        printer.say("is final on %s, %s after the wallet had submitted it.", Stage.names(among), inSeconds(taken));
         awaitFinalInTheWallet(from);
     }
 
@@ -82,7 +82,7 @@ final class FinalityStory {
                         .filter(transfer -> transfer.transactionId().equals(transaction))
                         .anyMatch(transfer -> transfer.state().equals("final")),
                 () -> "The wallet does not say that the payment is final");
-        narrator.say("The wallet says so, too.");
+        printer.say("The wallet says so, too.");
     }
 
     private boolean isFinal(NodeClient node) {
@@ -100,10 +100,10 @@ final class FinalityStory {
         if (finality == null) {
             throw new StoryBrokenException(node + " does not tell how the block became final");
         }
-        narrator.say("Validator %s… proposed the block.", finality.proposer().substring(0, 12));
+        printer.say("Validator %s… proposed the block.", finality.proposer().substring(0, 12));
         finality.voters()
-                .forEach(voter -> narrator.say("Validator %s… signed that it is final.", voter.substring(0, 12)));
-        narrator.say("A receipt proves it to anybody: %s/transactions/%s/receipt", node.base(), transaction);
+                .forEach(voter -> printer.say("Validator %s… signed that it is final.", voter.substring(0, 12)));
+        printer.say("A receipt proves it to anybody: %s/transactions/%s/receipt", node.base(), transaction);
     }
 
     private void payHalfACoinBack() {
@@ -111,6 +111,6 @@ final class FinalityStory {
         for (NodeClient node : stage.survivors()) {
             stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
         }
-        narrator.say("%s say: B has %s", Stage.names(stage.survivors()), Stage.coins(savings.plus(HALF_A_COIN)));
+        printer.say("%s say: B has %s", Stage.names(stage.survivors()), Stage.coins(savings.plus(HALF_A_COIN)));
     }
 }

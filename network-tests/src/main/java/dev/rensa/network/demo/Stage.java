@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network that a story plays on, and what every story does with it. */
-record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter narrator) {
+record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter printer) {
 
     /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
     static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
@@ -67,7 +67,7 @@ record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, Sto
                     "%s belongs to another network, %s",
                     node,
                     status.networkHash());
-            narrator.say("%s  %s  %d peers, height %d", node, node.base(), status.peers(), status.height());
+            printer.say("%s  %s  %d peers, height %d", node, node.base(), status.peers(), status.height());
         }
     }
 
@@ -76,7 +76,7 @@ record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, Sto
         try {
             victim().status();
         } catch (UnansweredException e) {
-            narrator.say("%s (SIGKILL) no longer answers.", victim());
+            printer.say("%s (SIGKILL) no longer answers.", victim());
             return;
         }
         throw new StoryBrokenException(victim() + " still answers");
@@ -92,7 +92,7 @@ record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, Sto
                 () -> "%s has not caught up; its tip is %s, that of %s %s"
                         .formatted(victim(), victim().status().tip(), first(), tip));
         checkBalance(victim(), account, balance);
-        narrator.say(
+        printer.say(
                 "%s had the block that it missed %s after its start, and says: B has %s",
                 victim(), inSeconds(taken), coins(balance));
     }

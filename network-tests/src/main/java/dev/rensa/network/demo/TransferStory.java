@@ -32,7 +32,7 @@ final class TransferStory {
 
     private final Stage stage;
     private final List<NodeClient> nodes;
-    private final StoryPrinter narrator;
+    private final StoryPrinter printer;
 
     private final List<NodeClient> minersAtRest = new ArrayList<>();
 
@@ -49,7 +49,7 @@ final class TransferStory {
     TransferStory(Stage stage) {
         this.stage = stage;
         this.nodes = stage.nodes();
-        this.narrator = stage.narrator();
+        this.printer = stage.printer();
     }
 
     List<Step> steps() {
@@ -71,7 +71,7 @@ final class TransferStory {
             try {
                 node.setMining(true);
             } catch (UnansweredException | RefusedException e) {
-                narrator.say("%s does not mine again: %s", node, String.valueOf(e.getMessage()));
+                printer.say("%s does not mine again: %s", node, String.valueOf(e.getMessage()));
             }
         }
     }
@@ -85,14 +85,14 @@ final class TransferStory {
             }
         }
         stage.agree(nodes);
-        narrator.say("The miners are stopped now, so that only the demo changes the chain.");
+        printer.say("The miners are stopped now, so that only the demo changes the chain.");
     }
 
     private void createWallets() {
         a = stage.wallet().findOrCreate("A of the demo");
         b = stage.wallet().findOrCreate("B of the demo");
-        narrator.say("A  %s", a.address());
-        narrator.say("B  %s", b.address());
+        printer.say("A  %s", a.address());
+        printer.say("B  %s", b.address());
     }
 
     private void mineForA() {
@@ -114,7 +114,7 @@ final class TransferStory {
                 Stage.GOSSIP_LIMIT,
                 () -> nodes.stream().allMatch(node -> Stage.balance(node, a).equals(earned)),
                 () -> "A's reward is not on every node");
-        narrator.say(
+        printer.say(
                 "%s mined %d for A, who now has %s; every node knew after %s.",
                 stage.first(), blocks, Stage.coins(earned), inSeconds(taken));
     }
@@ -126,22 +126,22 @@ final class TransferStory {
                 () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool: "
                         + nodes.stream().map(this::whereTheTransactionIs).collect(Collectors.joining(", ")));
-        narrator.say("Transaction %s", transaction);
-        narrator.say(
+        printer.say("Transaction %s", transaction);
+        printer.say(
                 "waits in the mempool of %s, %s after the wallet had signed it.", Stage.names(nodes), inSeconds(taken));
     }
 
     private void mineThePayment() {
         String block = mineTransaction(nodes);
         for (NodeClient node : nodes) {
-            narrator.say("%s  %s", node, block);
+            printer.say("%s  %s", node, block);
         }
     }
 
     private void readBalances() {
         for (NodeClient node : nodes) {
             stage.checkBalance(node, b, savings.plus(COIN));
-            narrator.say("%s says: B has %s", node, Stage.coins(savings.plus(COIN)));
+            printer.say("%s says: B has %s", node, Stage.coins(savings.plus(COIN)));
         }
     }
 
@@ -160,7 +160,7 @@ final class TransferStory {
         // others.
         stage.first().mine(BLOCKS_ON_TOP);
         stage.agree(stage.survivors());
-        narrator.say(
+        printer.say(
                 "%s agree on block %s and %d on top of it: B has %s",
                 Stage.names(stage.survivors()), block, BLOCKS_ON_TOP, Stage.coins(savings.plus(HALF_A_COIN)));
     }
@@ -181,7 +181,7 @@ final class TransferStory {
                     node.transaction(transaction).map(TransactionView::block).orElse("no block");
             check(block.equals(holder), "On %s the transaction is in %s, not in %s", node, holder, block);
         }
-        narrator.say("%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), Stage.names(among));
+        printer.say("%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), Stage.names(among));
         return block;
     }
 

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class StoryPrinterTest {
     private final ByteArrayOutputStream told = new ByteArrayOutputStream();
-    private final StoryPrinter narrator = new StoryPrinter(new PrintStream(told, true, StandardCharsets.UTF_8));
+    private final StoryPrinter printer = new StoryPrinter(new PrintStream(told, true, StandardCharsets.UTF_8));
 
     @Test
     void shouldTellTheStepsInOrder() {
-        narrator.tell(List.of(
-                new Step("A comes", () -> narrator.say("%s is here", "A")),
-                new Step("B comes", () -> narrator.say("B"))));
+        printer.tell(List.of(
+                new Step("A comes", () -> printer.say("%s is here", "A")),
+                new Step("B comes", () -> printer.say("B"))));
 
         assertThat(told.toString(StandardCharsets.UTF_8)).isEqualToNormalizingNewlines("""
 
@@ -38,7 +38,7 @@ class StoryPrinterTest {
                 new Step("A has a coin", () -> StoryPrinter.check(false, "A has %d", 0)),
                 new Step("A spends it", later::incrementAndGet));
 
-        assertThatThrownBy(() -> narrator.tell(steps))
+        assertThatThrownBy(() -> printer.tell(steps))
                 .isInstanceOf(StoryBrokenException.class)
                 .hasMessage("A has 0");
         assertThat(later).hasValue(0);

@@ -31,10 +31,10 @@ class MadeFromChartTest {
         assertThat(made.exitCode()).as(made.output()).isZero();
 
         assertThat(texts(ROOT, "helm/rensa/README.md"))
-                .as("./rensa chart makes the chart's README anew")
+                .as("./rensa chart generates the chart's README")
                 .isEqualTo(texts(fresh, "helm/rensa/README.md"));
         assertThat(texts(ROOT, "k8s/base"))
-                .as("./rensa chart makes k8s/base anew")
+                .as("./rensa chart generates k8s/base")
                 .isEqualTo(texts(fresh, "k8s/base"));
     }
 

@@ -147,10 +147,7 @@ class SharedExplorerIT {
 
         explorer.client().post("/api/index/rebuild", Map.of());
         Await.until(
-                "the index is built anew",
-                BOUND,
-                () -> row,
-                () -> !row(postgres).equals(row));
+                "the index is rebuilt", BOUND, () -> row, () -> !row(postgres).equals(row));
         awaitIndexed(explorer, node, BOUND);
 
         assertThat(index(postgres)).isEqualTo(kept);

@@ -9,13 +9,18 @@ import org.junit.jupiter.api.Test;
 /** The released chart and images, upgraded to this checkout and rolled back while a client pays. */
 class ClusterUpgradeIT {
 
+    /** Without it a wallet refuses a database that a newer version has migrated; see docs/kubernetes.md. */
+    private static final String PERMIT_ROLLBACK =
+            "--set=wallet.config.quarkus\\.flyway\\.ignore-future-migrations=true";
+
     @Test
     void shouldPayOnceThroughAnUpgradeAndARollback() {
         try (Namespace namespace = Namespace.create()) {
             Installation network = new Installation(namespace);
             String released = System.getProperty("cluster.released.tag");
             namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
-            network.install(Path.of(System.getProperty("cluster.released.chart")), released, ClusterIT.VALUES);
+            network.install(
+                    Path.of(System.getProperty("cluster.released.chart")), released, ClusterIT.VALUES, PERMIT_ROLLBACK);
             network.awaitAgreement(3);
             Shop shop = new Shop(namespace, network);
 
