@@ -127,7 +127,7 @@ public class ChainPages {
     public Response search(@Context HttpServerRequest request, @QueryParam("q") @Nullable String query) {
         Reader reader = Reader.of(request);
         try {
-            SearchInfo found = search.search(query);
+            SearchInfo found = find(query);
             if (found.results().size() == 1) {
                 return PageRenderer.lead(found.results().getFirst().path()).build();
             }
@@ -135,6 +135,12 @@ public class ChainPages {
         } catch (ProblemException e) {
             return desk.problem(reader, "", e.problem());
         }
+    }
+
+    private SearchInfo find(@Nullable String query) {
+        SearchInfo found = search.search(query);
+        String english = SampleNames.inEnglish(found.query());
+        return found.results().isEmpty() && !english.equals(found.query()) ? search.search(english) : found;
     }
 
     /** Everything else, so that a mistyped address meets a page that helps. */

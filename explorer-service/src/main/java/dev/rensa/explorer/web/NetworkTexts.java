@@ -22,6 +22,9 @@ public interface NetworkTexts {
     @Message("Nodes answering")
     String nodesAnswering();
 
+    @Message("The explorer cannot read the status of this node. Details:")
+    String nodeTrouble();
+
     @Message("Nodes and links")
     String mapTitle();
 

@@ -87,7 +87,7 @@ class PageRenderer {
                 genesis.flatMap(Genesis::quorum).isPresent(),
                 validators.standstill().orElse(null),
                 Pulse.of(network.nodes()),
-                names.now(),
+                SampleNames.translated(names.now(), reader.language()),
                 wallet.url().map(URI::toString).orElse(null));
         Response.ResponseBuilder answer = Response.status(status)
                 .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
