@@ -116,7 +116,8 @@ public final class Throughput {
                 watches.getFirst().sightings(),
                 begin.head().height());
         if (!mined.faults().isEmpty()) {
-            throw new IllegalStateException("The chain does not match the accepted transfers: " + mined.faults() + ". " + network.summary());
+            throw new IllegalStateException(
+                    "The chain does not match the accepted transfers: " + mined.faults() + ". " + network.summary());
         }
         double seconds = (end.nanos() - begin.head().nanos()) / 1e9;
         long before = mined.transfersUpTo(begin.head().height());
