@@ -96,7 +96,11 @@ public final class SampleTraffic {
 
     private static void fund(Genesis genesis, SampleAccount shop, NodeClient node)
             throws NodeTroubleException, NodeRefusalException {
-        if (node.account(shop.address(genesis)).pendingBalance() < LOW_BALANCE.mon()) {
+        String address = shop.address(genesis);
+        // A pending balance excludes incoming payments. The mempool is read first, because a block may arrive.
+        boolean underWay = node.mempoolOf(SampleAccount.FAUCET.address(genesis)).transactions().stream()
+                .anyMatch(payment -> address.equals(payment.recipient()));
+        if (!underWay && node.account(address).pendingBalance() < LOW_BALANCE.mon()) {
             long nonce = node.account(SampleAccount.FAUCET.address(genesis)).pendingNextNonce();
             node.submit(SampleAccount.FAUCET.pay(genesis, nonce, shop, FUNDING));
         }
