@@ -4,32 +4,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Free TCP ports on loopback. */
 final class LocalPorts {
 
+    /** The system may offer a port again while its service has not started yet, or is killed. */
+    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+
     private LocalPorts() {}
 
-    /** Different ports that were free a moment ago. All are held until the last is found, so that none comes twice. */
+    /** Ports that were free a moment ago. This process never gets the same one twice. */
     static List<Integer> free(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            sockets.forEach(LocalPorts::close);
-        }
+        return Stream.generate(LocalPorts::any).filter(GIVEN::add).limit(count).toList();
     }
 
-    private static void close(ServerSocket socket) {
-        try {
-            socket.close();
+    private static int any() {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

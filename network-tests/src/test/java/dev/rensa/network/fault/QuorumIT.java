@@ -107,6 +107,8 @@ class QuorumIT {
         long height = survivor.client().status().height();
         assertThat(survivor.client().validators().problem()).contains("2 of 4 validators");
 
+        // A long outage would take the load beyond the mempool's limit per sender. What was sent keeps waiting.
+        load.stop();
         Instant end = Instant.now().plus(OUTAGE);
         Await.until("the outage is over", OUTAGE.plus(FINAL_BOUND), Duration.ofSeconds(1), network::summary, () -> {
             assertThat(survivor.client().status().height()).isEqualTo(height);
