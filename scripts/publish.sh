@@ -35,8 +35,10 @@ publish() {
 }
 
 publish_images() {
-    local options=(-Dquarkus.container-image.push=true "-Dquarkus.container-image.registry=$1"
-        "-Dquarkus.container-image.tag=$(images_tag)"
+    # Quarkus takes only a host as the registry, so its path becomes part of the group.
+    local prefix=$1/rensa
+    local options=(-Dquarkus.container-image.push=true "-Dquarkus.container-image.registry=${prefix%%/*}"
+        "-Dquarkus.container-image.group=${prefix#*/}" "-Dquarkus.container-image.tag=$(images_tag)"
         "-Dquarkus.container-image.labels.\"org.opencontainers.image.revision\"=$(images_revision)")
     if [ "$2" = yes ]; then
         base_image_make
