@@ -26,7 +26,7 @@ class AnswerBudget {
     /** Each response needs about 30 MiB while it is built. Together they use a quarter of the usual 512 MiB heap. */
     private static final int AT_ONCE = 4;
 
-    /** More than all services of a cluster ask at once. */
+    /** More than the concurrent requests of all services in a cluster. */
     private static final int WAITING = 64;
 
     /** How long a request waits: clients give up soon after. */

@@ -102,7 +102,7 @@ final class EventFeed implements Flow.Subscription {
         return demand.get() > 0;
     }
 
-    /** When it was last given something, in milliseconds. */
+    /** When the client was last sent a message, in milliseconds. */
     long servedMillis() {
         return servedMillis;
     }

@@ -38,7 +38,7 @@ class Explanations {
 
     ExplanationView explain(String text) {
         TransactionId id = RequestChecks.transactionId(text);
-        // The chain is asked twice: what is mined or abandoned meanwhile is found anyway.
+        // Query the chain twice, to find a transaction that is mined or abandoned in between.
         return mined(id)
                 .or(() -> mempool.findPooled(id).map(this::waiting))
                 .or(() -> mined(id))

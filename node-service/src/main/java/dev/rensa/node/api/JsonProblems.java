@@ -22,7 +22,7 @@ final class JsonProblems {
 
     static Rejection of(JsonProcessingException e) {
         return switch (e) {
-            // Reading the body ended for a reason of its own, such as its length.
+            // Reading failed for a reason unrelated to JSON, such as the body's length.
             case JsonMappingException mapping
             when mapping.getCause() instanceof ProblemException problem -> problem.rejection();
             case UnrecognizedPropertyException unknown ->

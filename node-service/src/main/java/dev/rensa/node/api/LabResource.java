@@ -24,7 +24,7 @@ public class LabResource implements LabApi {
     /** Longest time after which a fault heals by itself. */
     static final long MAX_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
-    /** A seed that the node chooses is a number that JavaScript keeps exactly. */
+    /** A generated seed must be exactly representable as a JavaScript number. */
     private static final long SEEDS = 1L << 53;
 
     private final LabControl lab;

@@ -7,7 +7,7 @@ import dev.rensa.protocol.api.ValidatorBehaviour;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a validator lie. */
+/** Makes a validator misbehave in the lab. */
 public class LabValidatorResource implements LabValidatorApi {
 
     private final LabControl control;

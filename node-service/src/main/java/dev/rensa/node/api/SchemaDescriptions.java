@@ -106,7 +106,7 @@ final class SchemaDescriptions {
                         .not(carrying()));
     }
 
-    /** Faults that neither delay nor lose; a bound lets null pass. */
+    /** Faults without delay or loss. A numeric bound also accepts null. */
     private static Schema carrying() {
         Schema schema = OASFactory.createSchema();
         for (String field : List.of("delayMillis", "jitterMillis", "lossPercent")) {

@@ -34,7 +34,7 @@ public class TransactionResource implements TransactionApi {
     @Override
     public TransactionView transaction(String text) {
         TransactionId id = RequestChecks.transactionId(text);
-        // The mempool is asked first and the chain twice: one that is mined or abandoned meanwhile is found anyway.
+        // Query the chain before and after the mempool, to find a transaction that is mined or abandoned in between.
         return mined(id).or(() -> waiting(id)).or(() -> mined(id)).orElseThrow(() -> unknown(id));
     }
 

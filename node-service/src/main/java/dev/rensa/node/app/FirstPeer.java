@@ -49,7 +49,7 @@ final class FirstPeer {
         this.candidates = candidates;
     }
 
-    /** A search has ended: from now on it is known whether there are others. */
+    /** Called after a search. The node now knows whether other nodes exist. */
     void searched() {
         searched = true;
     }

@@ -43,7 +43,7 @@ final class MempoolSaver {
         this.save = save;
     }
 
-    /** Begins; call it once. */
+    /** Starts saving. Call it once. */
     void begin() {
         timers.after(PAUSE_MILLIS, this::look);
     }

@@ -149,7 +149,7 @@ public interface NodeConfig {
              */
             Optional<List<String>> names();
 
-            /** {@code address:port} of a DNS server to ask; the system's way if unset. */
+            /** {@code address:port} of a DNS server to ask; the system resolver if unset. */
             Optional<String> server();
         }
 
@@ -254,7 +254,7 @@ public interface NodeConfig {
         Optional<List<String>> allowedHosts();
     }
 
-    /** Breaking the network on purpose. */
+    /** Fault injection. */
     interface Lab {
 
         /**

@@ -48,7 +48,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
     /** When single transactions came last, as {@link System#nanoTime} counts it. */
     private volatile long singlesNanos = System.nanoTime() - QUIET_NANOS;
 
-    /** The workers' queue bounds both: each chunk in one of these has a place in it. */
+    /** The workers' queue limits both queues, because it has one entry for each of their chunks. */
     private final Queue<Runnable> ofBlocks = new ConcurrentLinkedQueue<>();
 
     private final Queue<Runnable> ofTransactions = new ConcurrentLinkedQueue<>();

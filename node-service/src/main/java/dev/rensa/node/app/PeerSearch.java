@@ -162,7 +162,7 @@ final class PeerSearch implements AutoCloseable {
         var _ = schedule.scheduleAtFixedRate(this::run, 0, intervalMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** Searches once; does nothing before the beginning, while a search is still going, and at the end. */
+    /** Searches once. Does nothing before the start, during another search or after shutdown. */
     private void run() {
         try {
             if (active) {

@@ -182,7 +182,7 @@ final class RunningNode {
         }
     }
 
-    /** The consensus by votes as the API shows it. */
+    /** The API's view of the quorum consensus. */
     ValidatorControl validators() {
         return quorum.<ValidatorControl>map(it -> new RunningValidatorControl(
                         facts.nodeKey(), it, consensus.orElseThrow(), chain, transport, writer))
@@ -260,7 +260,10 @@ final class RunningNode {
         }
     }
 
-    /** The progress of synchronisation. A node that has yet to reach those it knows cannot tell, and is not ready. */
+    /**
+     * The progress of synchronisation. A node that has not reached any known peer yet cannot determine it and is not
+     * ready.
+     */
     SyncProgress progress() {
         SyncProgress progress = core.progress();
         return search.awaitsFirstPeer() ? progress.notReady() : progress;

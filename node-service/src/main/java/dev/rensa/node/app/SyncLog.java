@@ -11,7 +11,7 @@ final class SyncLog {
 
     private static final long PAUSE_MILLIS = 10_000;
 
-    /** Fewer blocks than this are not worth a line. */
+    /** Catching up by fewer blocks than this is not logged. */
     private static final long FAR_BLOCKS = 100;
 
     private static final Logger LOG = Logger.getLogger(SyncLog.class);

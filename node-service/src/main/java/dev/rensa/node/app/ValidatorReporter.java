@@ -10,7 +10,7 @@ import dev.rensa.protocol.quorum.Vote;
 import java.time.InstantSource;
 import org.jboss.logging.Logger;
 
-/** Tells operators what they must know about the validators: in the log, the event stream and the metrics. */
+/** Reports validator events to the log, the event stream and the metrics. */
 final class ValidatorReporter implements ValidatorEvents {
     private static final Logger LOG = Logger.getLogger(ValidatorReporter.class);
 

@@ -28,7 +28,7 @@ final class AccountStore {
         return cached == null ? decode(storage.get(Column.ACCOUNTS, key.toBytes())) : cached;
     }
 
-    /** The account as another reader of the storage sees it. */
+    /** The account, read through the given storage reader. */
     static Account get(StorageReader reader, PublicKey key) {
         return decode(reader.get(Column.ACCOUNTS, key.toBytes()));
     }

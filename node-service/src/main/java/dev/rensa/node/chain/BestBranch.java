@@ -70,7 +70,9 @@ final class BestBranch {
         return shared;
     }
 
-    /** A block of the tip's branch with no complete one above it: on this branch nothing is complete above a gap. */
+    /**
+     * A block of the tip's branch with no complete block above it. On this branch, no block above a gap is complete.
+     */
     HeaderRecord lastPossiblyComplete(HeaderRecord branchTip) {
         return branchTip.height() >= firstMissing && contains(branchTip) ? requireAt(firstMissing - 1) : branchTip;
     }
@@ -136,7 +138,7 @@ final class BestBranch {
         return held;
     }
 
-    /** Changes whenever the branch is left for one that does not contain it, and never returns to what it was. */
+    /** Changes whenever the best branch switches to one that does not contain it. Values never repeat. */
     long turns() {
         return turns;
     }

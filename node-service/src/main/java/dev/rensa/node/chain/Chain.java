@@ -286,7 +286,9 @@ public final class Chain implements ChainView {
         });
     }
 
-    /** Whether {@link #template} can say what the next block's state root is; at checkpoints that takes a moment. */
+    /**
+     * Whether the next block's state root is available to {@link #template}. At checkpoints it must be computed first.
+     */
     public boolean isTemplateReady() {
         return !imports.isUnderWay()
                 && !bestBranch.isHeld()

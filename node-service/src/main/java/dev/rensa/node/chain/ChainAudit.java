@@ -65,7 +65,7 @@ public final class ChainAudit {
         this.baseHeight = AuditBase.height(audited);
     }
 
-    /** Whether a storage is in the middle of joining from a snapshot: its accounts are those of no block. */
+    /** Whether a snapshot join is in progress in a storage. Its accounts then match no block. */
     public static boolean isJoining(StorageReader storage) {
         return storage.get(Column.META, StateImport.TARGET_KEY) != null;
     }
@@ -227,7 +227,10 @@ public final class ChainAudit {
         requireAll(audited, scratch, Column.CANONICAL, end, table, "is unexpected");
     }
 
-    /** The roots of all buckets but those that changed since they were computed, which are computed again anyway. */
+    /**
+     * Compares the bucket roots. Skips buckets that changed since their root was computed, because those are recomputed
+     * anyway.
+     */
     private void requireBucketRoots() {
         BucketTable.Stored stored = BucketTable.load(audited);
         BitSet settled = new BitSet(BucketRoots.BUCKETS);

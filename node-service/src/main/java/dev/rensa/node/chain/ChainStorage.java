@@ -11,13 +11,13 @@ public interface ChainStorage extends StorageReader, AutoCloseable {
     /** Stores all changes atomically. A reader sees the state either before or after them, even after a crash. */
     void commit(StorageBatch batch);
 
-    /** Returns once everything committed before outlasts a power loss too, if the storage was opened with syncing. */
+    /** Blocks until all earlier commits would survive a power loss, if the storage was opened with syncing. */
     void sync();
 
-    /** Reads several values from the same state, however much is committed meanwhile. */
+    /** Reads several values from the same state, regardless of concurrent commits. */
     <T> T read(Function<StorageReader, T> reading);
 
-    /** The present state, to be read later and elsewhere. It belongs to the caller, who must close it. */
+    /** A snapshot of the current state, for later use elsewhere. The caller must close it. */
     StorageSnapshot snapshot();
 
     @Override

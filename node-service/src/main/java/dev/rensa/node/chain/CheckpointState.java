@@ -140,7 +140,7 @@ public final class CheckpointState {
     }
 
     /**
-     * Proves what an account has, or that there is none. Of a large bucket one part is in memory at a time.
+     * Proves an account's state or its absence. A large bucket is loaded one part at a time.
      *
      * @return empty if the state is not kept any more
      */

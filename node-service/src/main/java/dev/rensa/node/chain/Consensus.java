@@ -30,7 +30,7 @@ public interface Consensus {
     Optional<Rejection> checkClock(BlockHeader header, long nowMillis);
 
     /**
-     * Validates new headers, each the child of the one before, which keep all other rules.
+     * Validates new consecutive headers that already satisfy all other rules.
      *
      * @param batch stored with the headers if they are accepted
      */

@@ -114,7 +114,7 @@ final class ForkChoice {
                 >= 0;
     }
 
-    /** Whether what builds on this block forks from the canonical chain deeper than this node reorganises. */
+    /** Whether descendants of this block fork from the canonical chain beyond the reorganisation limit. */
     boolean isTooDeep(HeaderRecord fork) {
         return fork.height() < ledger.lowestReachable();
     }
@@ -209,7 +209,7 @@ final class ForkChoice {
         chooseAgain();
     }
 
-    /** Whether the head is on its way and stopped until a state root is computed: then {@link #advance} continues. */
+    /** Whether a move of the head is paused until a state root is computed. {@link #advance} then continues it. */
     boolean waitsForRoot() {
         return waitsForRoot;
     }

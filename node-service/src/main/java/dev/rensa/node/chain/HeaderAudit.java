@@ -25,7 +25,7 @@ final class HeaderAudit {
     /**
      * Prepares the walk.
      *
-     * @param headHeight height up to which canonical rows mean something, and bodies are checked otherwise
+     * @param headHeight height up to which canonical rows are valid, and bodies are checked otherwise
      * @param expected about how many headers there are
      */
     HeaderAudit(
@@ -107,7 +107,7 @@ final class HeaderAudit {
         if (parent.isInvalid() && !record.isInvalid()) {
             throw new StorageException(name(record) + " builds on an invalid block and is not marked as invalid");
         }
-        // The block whose accounts a node began with needs nothing below it.
+        // The snapshot base needs no earlier bodies.
         if (record.complete() && !record.hash().equals(base) && (!parent.complete() || !record.hasBody())) {
             throw new StorageException(name(record) + " is marked as complete, but not all bodies below it are stored");
         }

@@ -34,7 +34,7 @@ public final class HeaderBranch {
         return headers.isEmpty() || headers.getFirst().parent().equals(tip());
     }
 
-    /** The same with one more list of headers on top, each the child of the one before. */
+    /** A copy of this branch, extended by a list of consecutive headers. */
     HeaderBranch extendedBy(List<HeaderRecord> added) {
         List<HeaderRecord> all = new ArrayList<>(recent);
         all.addAll(added);
@@ -48,7 +48,7 @@ public final class HeaderBranch {
         return fork;
     }
 
-    /** The last headers, as many as validating the next one asks for. */
+    /** The last headers, as many as are needed to validate the next one. */
     List<HeaderRecord> recent() {
         return recent;
     }

@@ -14,7 +14,7 @@ public sealed interface HeaderOutcome {
     record Accepted(int added, BlockEntry last) implements HeaderOutcome {}
 
     /**
-     * All are valid, and none is stored: they show too little work to be worth it. More of them may show enough.
+     * All headers are valid, but have too little work to be stored. Further headers may add enough work.
      *
      * @param branch the branch so far
      */
@@ -28,7 +28,7 @@ public sealed interface HeaderOutcome {
     record Proven(HeaderBranch branch) implements HeaderOutcome {}
 
     /**
-     * One was refused; those before it stay accepted where they are worth storing, and where all follow one another.
+     * A header was rejected. Earlier headers stay accepted if they have enough work and the whole list is consecutive.
      *
      * @param index position of the refused one
      */

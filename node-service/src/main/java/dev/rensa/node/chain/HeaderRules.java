@@ -60,7 +60,7 @@ final class HeaderRules {
         return checkStateRootForm(header).or(() -> checkTime(header, parent, nowMillis, ancestors));
     }
 
-    /** R-H4: checkpoints carry a state root. Whether it is right shows when the block is connected. */
+    /** R-H4: checkpoints carry a state root. It is verified when the block is connected. */
     private Optional<Rejection> checkStateRootForm(BlockHeader header) {
         if (!genesis.isCheckpoint(header.height())) {
             return consensus.checkWithoutStateRoot(header);
@@ -74,7 +74,7 @@ final class HeaderRules {
 
     private Optional<Rejection> checkTime(
             BlockHeader header, HeaderRecord parent, long nowMillis, Function<BlockHash, HeaderRecord> ancestors) {
-        // R-H5: time moves on, measured by the median so that no single miner can hold it back.
+        // R-H5: timestamps must advance. The rule uses the median, so that no single miner can hold the time back.
         long median = medianTimestampMillis(parent, ancestors);
         if (header.timestampMillis() <= median) {
             return rejected(

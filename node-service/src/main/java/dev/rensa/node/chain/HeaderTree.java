@@ -44,7 +44,7 @@ final class HeaderTree {
         return cached == null ? read(storage, hash) : cached;
     }
 
-    /** The header as another reader of the storage sees it. */
+    /** The header, read through the given storage reader. */
     static @Nullable HeaderRecord read(StorageReader reader, BlockHash hash) {
         byte[] value = reader.get(Column.HEADERS, hash.toBytes());
         return value == null ? null : Records.decodeHeader(hash, value);

@@ -48,7 +48,7 @@ final class Ledger {
     /** Blocks at this height and above can be undone. Writer thread only. */
     private long undoFrom;
 
-    /** Odd while storage, cached accounts and head do not fit together. Only the writer thread sets it. */
+    /** Odd while storage, cached accounts and head are inconsistent. Only the writer thread sets it. */
     private volatile long version;
 
     Ledger(

@@ -169,8 +169,8 @@ public final class StateImport {
     }
 
     /**
-     * Replaces the accounts of a range of keys by those given, which lie in it; it costs no more if many others are
-     * there.
+     * Replaces the accounts in a key range with the given accounts of that range. The cost does not depend on how many
+     * are replaced.
      */
     private void stageAccounts(List<AccountState> accounts, byte[] from, byte @Nullable [] until, StorageBatch batch) {
         Set<PublicKey> kept = new HashSet<>();
@@ -198,9 +198,9 @@ public final class StateImport {
     }
 
     /**
-     * Puts the accounts of block 0 back, a few thousand at each call. Their roots were never touched.
+     * Restores the accounts of block 0, a few thousand at each call. Their roots were never touched.
      *
-     * @return whether all are back, and the import is forgotten
+     * @return whether all are restored and the import is discarded
      */
     boolean undo(List<Allocation> allocations) {
         StorageBatch batch = new StorageBatch();

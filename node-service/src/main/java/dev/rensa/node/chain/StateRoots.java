@@ -108,7 +108,7 @@ final class StateRoots {
         goOn();
     }
 
-    /** Whether a block's root is stored and its state kept, or both are on their way. */
+    /** Whether a block's root is stored and its state kept, or both are in progress. */
     private boolean isKnown(BlockHash block) {
         boolean underWay = (running != null && running.block().equals(block))
                 || (waiting != null && waiting.block().equals(block));

@@ -54,7 +54,7 @@ final class BlockPipeline implements BlockIntake {
         /** One step of possibly many. */
         void stepped(ChainChange change, Optional<NodeKey> from);
 
-        /** The head is where it should be. */
+        /** The head has finished moving. */
         void arrived();
 
         /** A stored block from a peer turned out to be invalid. */
@@ -135,7 +135,7 @@ final class BlockPipeline implements BlockIntake {
         };
     }
 
-    /** Takes a block whose signatures are known to hold. */
+    /** Accepts a block whose signatures are already verified. */
     BlockOutcome accept(Block block, Optional<NodeKey> from) {
         return followed(block.hash(), chain.acceptBlock(block, clock.millis()), from);
     }

@@ -230,9 +230,7 @@ final class CandidateTable {
         return entry.refused(why, key, refusals, nowMillis + pause + random.nextLong(pause / 4 + 1));
     }
 
-    /**
-     * Drops what no source names any more, unless its pause still has to be remembered. Nothing is being dialled now.
-     */
+    /** Drops addresses that no source reports any more, unless their backoff must be kept. No dial is in progress. */
     synchronized void endRun(Connected connected, long nowMillis) {
         entries.entrySet()
                 .removeIf(each -> nowMillis - each.getValue().lastSeenMillis() > FORGET_MILLIS

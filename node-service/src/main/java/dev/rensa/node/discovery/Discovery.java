@@ -38,7 +38,7 @@ public final class Discovery {
     /** Further addresses of connected nodes that are asked again in one run. */
     static final int MAX_FURTHER_PER_RUN = 8;
 
-    /** Addresses of the last time this node ran that are dialled before all others. */
+    /** The number of addresses from before the restart that are dialled first. */
     static final int ANCHORS = 2;
 
     /** How long an address whose node proved its key need not be probed again. */
@@ -141,7 +141,7 @@ public final class Discovery {
                         ending);
     }
 
-    /** Whether a run is going. */
+    /** Whether a run is in progress. */
     public boolean isRunning() {
         return running.get();
     }

@@ -45,7 +45,7 @@ final class DnsQuery {
         return records;
     }
 
-    // The JDK's DNS client reads records as text and makes no objects of them, which is what JNDI is banned for. The
+    // JNDI is banned because it can deserialise objects, but the JDK's DNS client reads records only as text. The
     // environment of every JNDI provider is a Hashtable.
     @SuppressWarnings({"BanJNDI", "JdkObsolete"})
     private static List<String> recordsOfType(Optional<PeerAddress> server, String name, String type)
@@ -59,7 +59,7 @@ final class DnsQuery {
         List<String> records = new ArrayList<>();
         DirContext dns = new InitialDirContext(environment);
         try {
-            // With a dot at its end no context adds a domain of its own.
+            // A trailing dot prevents the context from appending its own domain.
             NamingEnumeration<? extends Attribute> answer =
                     dns.getAttributes(name + ".", new String[] {type}).getAll();
             while (answer.hasMore()) {

@@ -26,7 +26,7 @@ public final class DnsSource implements CandidateSource {
 
     private static final Logger LOG = Logger.getLogger(DnsSource.class);
 
-    /** Failures in a row of one name that are worth a line. */
+    /** The number of consecutive failures of one name after which they are logged. */
     private static final int LOG_AFTER_FAILURES = 5;
 
     private record Failing(int times, boolean told) {}

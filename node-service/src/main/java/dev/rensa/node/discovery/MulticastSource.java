@@ -172,7 +172,7 @@ public final class MulticastSource implements CandidateSource, AutoCloseable {
                     group.socket().setOption(StandardSocketOptions.IP_MULTICAST_IF, each);
                     group.socket().send(new DatagramPacket(bytes, bytes.length, group.address(), port));
                 } catch (IOException e) {
-                    // An interface may come and go, or speak one of the two protocols alone.
+                    // An interface may be temporarily unavailable, or support only one of the two protocols.
                     LOG.debugf("no beacon on %s: %s", each.getName(), e.getMessage());
                 }
             }

@@ -43,17 +43,18 @@ public final class CompactBlocks {
     static final int MAX_ATTEMPTS = 3;
 
     /**
-     * How long a peer may take to give what is missing, and how long all forms of a block together hold up its body.
+     * The timeout for a peer to send missing transactions. It also limits how long all compact attempts together delay
+     * the body request.
      */
     static final long TIMEOUT_MILLIS = 2_000;
 
     /** How long to wait for a compact block before the body of an announced block is requested. */
     static final long HOLD_MILLIS = 250;
 
-    /** Requests whose late answers are still understood. */
+    /** Maximum number of requests for which late responses are still matched. */
     static final int MAX_REQUESTS = 256;
 
-    /** Blocks that are not taken in compact form again after that failed. */
+    /** Blocks whose compact reconstruction failed and is not retried. */
     static final int MAX_GIVEN_UP = 64;
 
     private final ChainView chain;
@@ -91,7 +92,7 @@ public final class CompactBlocks {
         void offer(Block block, NodeKey from, Consumer<BlockOutcome> whenDone);
     }
 
-    /** One peer's form of a block. */
+    /** The compact block from one peer. */
     private static final class Attempt {
         private final PeerLink link;
         private final Rebuild rebuild;

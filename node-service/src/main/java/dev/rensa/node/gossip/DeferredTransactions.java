@@ -60,7 +60,7 @@ final class DeferredTransactions {
         return waiting.values().stream().map(Deferred::transaction).allMatch(wantsMore);
     }
 
-    /** Hands out all that may still be tried; they are deferred no longer. */
+    /** Removes and returns all transactions that may still be retried. */
     List<Deferred> takeAll(long nowMillis) {
         List<Deferred> taken = waiting.values().stream()
                 .filter(deferred -> nowMillis < deferred.untilMillis())

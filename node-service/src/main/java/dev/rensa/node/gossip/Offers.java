@@ -19,7 +19,8 @@ final class Offers {
     static final int KEPT = 40_000;
 
     /**
-     * How many old ones are checked when one is added: more than one, so that what left the mempool leaves here too.
+     * The number of old entries checked per insertion. It is more than one, so that transactions that left the mempool
+     * are removed here too.
      */
     private static final int LOOKED_AT = 2;
 
@@ -32,7 +33,7 @@ final class Offers {
         this.byId = new ShortIdMap<>(secret);
     }
 
-    /** From now on it can be asked for. */
+    /** Makes the transaction available for requests. */
     void add(Transaction transaction) {
         long id = transaction.id().prefix();
         if (byId.put(id, transaction) == null) {

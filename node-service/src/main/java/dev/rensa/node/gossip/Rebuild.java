@@ -60,7 +60,7 @@ public final class Rebuild {
         return missing == 0;
     }
 
-    /** Puts a transaction where it belongs, if anywhere; false when no more are needed. */
+    /** Puts a transaction at its index, if it belongs to the block. Returns false when no more are needed. */
     public boolean offer(Transaction transaction) {
         Integer place = placeOf.get(key.shortId(transaction.id()));
         if (place != null) {
@@ -89,7 +89,7 @@ public final class Rebuild {
         return indexes;
     }
 
-    /** Fills what was missing; false if it is not what the compact block named. */
+    /** Adds the missing transactions. Returns false if they do not match the compact block. */
     public boolean complete(List<Transaction> answer) {
         List<Integer> indexes = missingPlaces();
         if (answer.size() != indexes.size()) {

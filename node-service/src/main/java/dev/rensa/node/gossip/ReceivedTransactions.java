@@ -145,7 +145,10 @@ final class ReceivedTransactions {
         }
     }
 
-    /** Rules that no honest node could miss. All others depend on a head, and peers may see another one than we do. */
+    /**
+     * The rules that every honest node enforces identically. All others depend on the head, which may differ between
+     * peers.
+     */
     private static boolean isPeersFault(Rejection rejection) {
         return switch (rejection.reason()) {
             case INVALID_SIGNATURE, WRONG_NETWORK, FEE_BELOW_MINIMUM -> true;

@@ -24,7 +24,7 @@ final class RelayPeer {
     /** Ids that wait to be announced; the oldest are dropped if the peer is too slow. */
     static final int MAX_WAITING = 65_536;
 
-    /** Requests that wait for room on the link: twice what an honest peer may have asked for and not got. */
+    /** Requests that wait for room on the link: twice what an honest peer may have outstanding. */
     static final int MAX_OWED = 2 * WantedTransactions.MAX_QUOTA;
 
     /** Maximum number of ids of one announcement. */
@@ -138,8 +138,8 @@ final class RelayPeer {
     }
 
     /**
-     * Queues an id for the next announcement, unless that was done before. Also to a peer that announced it: so it
-     * knows what we have, and need not send that along with a block.
+     * Queues an id for the next announcement, unless it was queued before. A peer that announced the id gets it too, so
+     * that it does not prefill that transaction in a block.
      */
     void announce(long id) {
         if (told.add(id)) {
@@ -174,7 +174,7 @@ final class RelayPeer {
         ids.forEach(owed::add);
     }
 
-    /** Answers what was asked, as far as the link takes it; returns the transactions that were sent. */
+    /** Sends requested transactions until the link is full. Returns the transactions that were sent. */
     int answer(Offers offers) {
         int sent = 0;
         while (!owed.isEmpty() && link.queuedBytes() <= LINK_BUSY_BYTES) {

@@ -62,7 +62,7 @@ final class ShortIdMap<V> {
         return removed;
     }
 
-    /** In no order that means anything; the map must not change meanwhile. */
+    /** The order is unspecified. The map must not change during the iteration. */
     void forEach(Consumer<V> action) {
         for (int slot = 0; slot < values.length; slot++) {
             V value = valueAt(slot);

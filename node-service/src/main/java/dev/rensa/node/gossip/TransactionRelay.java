@@ -119,12 +119,12 @@ public final class TransactionRelay {
         }
     }
 
-    /** To be called every few seconds: looks after the choice of links, and after peers that owe answers. */
+    /** Maintains the relay links and checks for overdue responses. Call it every few seconds. */
     public void tick() {
         long now = clock.millis();
         changing(() -> links.tick(now));
         peers.forEach((key, peer) -> requests.heldUp(key, peer.link().isPaused()));
-        // No penalty: limits of its own may keep it from answering.
+        // No penalty, because the peer's own limits may prevent a response.
         requests.silent(now).forEach(silent -> withPeer(silent, link -> link.disconnect(SILENT)));
     }
 
@@ -219,14 +219,14 @@ public final class TransactionRelay {
         }
     }
 
-    /** The peer, if compact blocks are given on its link. */
+    /** The peer, if compact blocks are sent on its link. */
     @Nullable
     RelayPeer relaying(NodeKey key) {
         RelayPeer peer = peers.get(key);
         return peer != null && peer.relays() ? peer : null;
     }
 
-    /** Whether another peer may give compact blocks. */
+    /** Whether another peer may send compact blocks. */
     boolean relaysBeside(NodeKey key) {
         return peers.values().stream()
                 .anyMatch(peer -> peer.relays() && !peer.link().key().equals(key));

@@ -33,7 +33,7 @@ final class WantedTransactions {
     /** Maximum number that one peer announced. */
     static final int MAX_WANTED_PER_PEER = 20_000;
 
-    /** Ids that are remembered of each peer however many others announced. */
+    /** The number of ids guaranteed to each peer, regardless of what others announce. */
     static final int GUARANTEED_WANTED_PER_PEER = 1_000;
 
     /**
@@ -48,7 +48,7 @@ final class WantedTransactions {
     /** The smallest quota of a peer that does not deliver. It is enough to notice when the peer recovers. */
     static final int MIN_QUOTA = 16;
 
-    /** Requests that each peer may be asked however many are open elsewhere. */
+    /** The number of requests guaranteed to each peer, regardless of requests to others. */
     static final int GUARANTEED_ASKED_PER_PEER = 250;
 
     /** Maximum number of announcers that are remembered for one transaction. */
@@ -176,7 +176,7 @@ final class WantedTransactions {
         open.forEach(entry -> askOrForget(entry, nowMillis, requests));
     }
 
-    /** While this side does not read what the peer sends, its silence does not count. */
+    /** A peer's silence is ignored while this node has paused reading from it. */
     void heldUp(NodeKey peer, boolean unread) {
         if (unread) {
             announcer(peer).heard();
@@ -204,7 +204,7 @@ final class WantedTransactions {
         }
     }
 
-    /** Counts what came from a peer and is being checked; it takes room like what is asked for. */
+    /** Counts a peer's transactions that are being checked. They use the same quota as requested ones. */
     void checking(NodeKey peer, int more) {
         Announcer announcer = announcers.get(peer);
         if (announcer != null) {
@@ -233,7 +233,7 @@ final class WantedTransactions {
         }
     }
 
-    /** Asks the announcer that delivers best among those with room; false if none has any. */
+    /** Requests from the most reliable announcer with free quota. Returns false if none has free quota. */
     private boolean ask(Wanted entry, long nowMillis, ShortIdRequests requests) {
         Announcer best = null;
         for (Announcer announcer : entry.announcers) {

@@ -27,7 +27,7 @@ final class FaultyLink extends ForwardingLink {
     /** Bytes that one link holds back; a message that is longer is held alone. */
     static final long MAX_HELD_BYTES = 8L << 20;
 
-    /** Messages of few bytes take memory too. */
+    /** Small messages also use memory. */
     static final int MAX_HELD_MESSAGES = 8_192;
 
     /** Pause before a full link is tried again. */

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Lab implements PeerEvents {
 
-    /** Links that are disturbed at a time: more than any node has. */
+    /** Maximum number of link faults. It exceeds the number of links of any node. */
     public static final int MAX_FAULTS = 1_024;
 
     /** Bytes that are held back on all links together. */
@@ -46,7 +46,7 @@ public final class Lab implements PeerEvents {
     private volatile Map<NodeKey, StandingFault> faults = Map.of();
 
     /**
-     * A lab in which nothing is disturbed.
+     * Creates a lab without faults.
      *
      * @param node receives the transport's events
      * @param clock wall-clock time
@@ -71,14 +71,14 @@ public final class Lab implements PeerEvents {
         return faults;
     }
 
-    /** Why there may be no link to that node; empty if there may. From any thread. */
+    /** The reason why a link to that node is forbidden; empty if it is allowed. From any thread. */
     public Optional<Rejection> judge(NodeKey key) {
         StandingFault standing = faults.get(key);
         return standing != null && standing.fault().cut() ? Optional.of(CUT) : Optional.empty();
     }
 
     /**
-     * Disturbs the links to some nodes, connected or not, in place of what disturbed them before.
+     * Sets a fault on the links to some nodes, connected or not. It replaces any earlier fault.
      *
      * @param forMillis how long; until it is healed if empty
      * @return why nothing was done; empty if it was

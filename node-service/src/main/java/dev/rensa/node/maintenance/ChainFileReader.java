@@ -81,7 +81,7 @@ final class ChainFileReader {
         return lastHash;
     }
 
-    /** The next block; null after the last one, once the checksum over everything has been found right. */
+    /** The next block; null after the last one, once the checksum over everything is verified. */
     @Nullable
     RawBlock next() {
         if (height == lastHeight) {

@@ -79,7 +79,7 @@ final class OrderedPipeline {
         return failure;
     }
 
-    /** Returns the weight of what was handed on. */
+    /** Returns the size of the delivered item. */
     private static <R> long handOn(Deque<Prepared<R>> ahead, Consumer<R> sink) {
         Prepared<R> first = ahead.remove();
         sink.accept(await(first.future()));

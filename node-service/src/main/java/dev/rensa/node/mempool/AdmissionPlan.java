@@ -13,9 +13,9 @@ sealed interface AdmissionPlan {
      * It can be accepted.
      *
      * @param queue its sender's, possibly a new one
-     * @param replaced the one whose nonce it takes
-     * @param victims those that leave to make room
-     * @param beyondSenderLimit the one of the victims that leaves since its sender has too many
+     * @param replaced the transaction with the same nonce
+     * @param victims the transactions evicted to make room
+     * @param beyondSenderLimit the victim that is evicted because of the per-sender limit
      */
     record Take(
             SenderQueue queue,

@@ -30,7 +30,7 @@ final class EvictionPlan {
         this.excessBytes = excessBytes;
     }
 
-    /** Counts one that leaves for another reason. */
+    /** Counts a transaction that is evicted for another reason. */
     void add(PooledTransaction victim) {
         victims.add(victim);
         excessBytes -= victim.transaction().size();

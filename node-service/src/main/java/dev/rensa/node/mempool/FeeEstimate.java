@@ -14,7 +14,7 @@ public record FeeEstimate(int blocks, long feePerKib, Amount transferFee, Basis 
 
     /** The basis of an estimate. */
     public enum Basis {
-        /** Nothing competes for the room: the genesis' minimum. */
+        /** There is no competition for block space, so the genesis' minimum applies. */
         MINIMUM,
         /** Waiting transactions with higher fees fill these blocks. */
         MEMPOOL,

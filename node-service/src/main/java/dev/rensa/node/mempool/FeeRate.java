@@ -14,7 +14,7 @@ final class FeeRate {
     }
 
     static long of(long fee, int size) {
-        // Fees beyond 2^53 mon, 90 million coins, are all alike: their product would overflow.
+        // Fees beyond 2^53 mon, 90 million coins, are treated as equal, because the multiplication would overflow.
         return fee <= Long.MAX_VALUE / UNIT_BYTES ? fee * UNIT_BYTES / size : Long.MAX_VALUE;
     }
 

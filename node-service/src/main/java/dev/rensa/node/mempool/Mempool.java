@@ -99,7 +99,7 @@ public final class Mempool {
             case AdmissionPlan.Refuse(Rejection rejection) -> Trial.of(new Admission.Refused(rejection));
             case AdmissionPlan.Take(var _, var replaced, var victims, var _) ->
                 new Trial(
-                        // The plan says that its funds suffice; so only an earlier nonce can be lacking.
+                        // The plan has verified the funds, so only an earlier nonce can be missing.
                         admission(transaction.nonce() <= queue.pendingEnd(), queue),
                         Optional.ofNullable(replaced)
                                 .map(entry -> entry.transaction().id()),
@@ -154,7 +154,7 @@ public final class Mempool {
         }
     }
 
-    /** Drops what has waited for longer than the limit. */
+    /** Drops transactions that have waited longer than the limit. */
     public void expire(long now) {
         beginStep(now);
         for (PooledTransaction old : index.olderThan(now - limits.expiryMillis())) {
@@ -270,7 +270,7 @@ public final class Mempool {
         return present == null ? new SenderQueue(sender, chain.account(sender)) : present;
     }
 
-    /** Does what was planned and returns whether the transaction is pending. */
+    /** Applies the plan and returns whether the transaction is pending. */
     private boolean take(Transaction transaction, AdmissionPlan.Take plan) {
         for (PooledTransaction victim : plan.victims()) {
             if (victim == plan.beyondSenderLimit()) {

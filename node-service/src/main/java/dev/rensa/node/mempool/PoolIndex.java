@@ -21,7 +21,7 @@ final class PoolIndex {
     private final ConcurrentSkipListMap<FeePosition, PooledTransaction> byFee = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<Long, PooledTransaction> byAge = new ConcurrentSkipListMap<>();
 
-    /** Only those that name a last height. */
+    /** Only transactions with an expiry height. */
     private final TreeMap<Long, LinkedHashSet<PooledTransaction>> byLastHeight = new TreeMap<>();
 
     private long bytes;
@@ -50,7 +50,7 @@ final class PoolIndex {
         return bytes;
     }
 
-    /** How many transactions have come and gone. */
+    /** The number of additions and removals. */
     long changes() {
         return changes;
     }

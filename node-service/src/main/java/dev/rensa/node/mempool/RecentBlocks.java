@@ -18,7 +18,7 @@ final class RecentBlocks {
 
     private final int capacityBytes;
 
-    /** Newest last: the lowest rate of a full block, none of one with room. */
+    /** The lowest fee rate of each full block, newest last. A block that is not full has no rate. */
     private volatile List<OptionalLong> newest = List.of();
 
     RecentBlocks(int capacityBytes) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Selection {
 
-    /** Once this many in a row did not fit, the block is as good as full. */
+    /** The block counts as full after this many consecutive transactions did not fit. */
     private static final int MAX_MISFITS = 100;
 
     private final long round;

@@ -32,7 +32,6 @@ public final class TransactionIntake {
      */
     private record Prechecked(List<Optional<Admission>> early, List<Transaction> unchecked) {}
 
-    /** Makes the entrance of one mempool. */
     public TransactionIntake(Mempool mempool, SignatureChecks checks, InstantSource clock) {
         this.mempool = mempool;
         this.checks = checks;

@@ -65,7 +65,7 @@ public final class NonceSearch {
         BigInteger number = target.target();
         byte[] shortest = number.toByteArray();
         byte[] bytes = new byte[HASH_BYTES];
-        // A number with its highest bit set brings a 33rd byte, a zero for the sign.
+        // If the highest bit is set, the encoding has a 33rd byte: a zero sign byte.
         int length = Math.min(shortest.length, HASH_BYTES);
         System.arraycopy(shortest, shortest.length - length, bytes, HASH_BYTES - length, length);
         return bytes;

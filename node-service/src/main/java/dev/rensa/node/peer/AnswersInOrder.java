@@ -18,13 +18,13 @@ import java.util.function.Supplier;
  */
 public final class AnswersInOrder {
 
-    /** Requests of one kind of one peer that wait: more than an honest peer has open. */
+    /** Maximum number of waiting requests per peer and kind. An honest peer has fewer open. */
     static final int MAX_WAITING = 8;
 
     /** Pause before a peer that has not read its last answer yet is checked again. */
     static final long RETRY_MILLIS = 20;
 
-    /** Pause before an answer is made again that the link refused: it did work for nothing. */
+    /** The delay before rebuilding a response that the link refused. It limits wasted work. */
     static final long REFUSED_MILLIS = 100;
 
     /** The next response is queued when the link holds at most this many bytes, so that the link stays busy. */
@@ -45,18 +45,18 @@ public final class AnswersInOrder {
     private final Map<NodeKey, Requester> requesters = new HashMap<>();
     private long sendingBytes;
 
-    /** Makes answers. */
+    /** Builds responses. */
     @FunctionalInterface
     public interface Answerer {
         /**
-         * The answer, off the writer thread; empty where the request deserves none.
+         * Builds the response off the writer thread. Returns empty if no response should be sent.
          *
          * @param briefly whether it should be filled to {@link #SHORT_FILL_BYTES} only, if it can be
          */
         Optional<Message> answer(PeerLink link, Message request, boolean briefly);
     }
 
-    /** Where answers are made; calls back on the writer thread. */
+    /** Runs the work of building responses, and calls back on the writer thread. */
     @FunctionalInterface
     public interface Worker {
         void compute(Supplier<Served> work, Consumer<Served> whenDone);
@@ -98,9 +98,9 @@ public final class AnswersInOrder {
     }
 
     /**
-     * Answers a request when it is its turn and the link takes it.
+     * Answers a request in order, once the link has capacity.
      *
-     * @param alike with which of the peer's requests it shares a bound
+     * @param alike selects the peer's requests that share a limit with this one
      * @return false if {@link #MAX_WAITING} of those wait already
      */
     public boolean offer(PeerLink link, Message request, Predicate<Message> alike) {

@@ -15,7 +15,7 @@ record BodyLimit(int maximum, IntUnaryOperator onNetwork) {
         return new BodyLimit(maximum, _ -> maximum);
     }
 
-    /** A count and so many elements, on every network. */
+    /** A count followed by the given number of elements, on every network. */
     static BodyLimit list(int maximum, int elementBytes) {
         return bytes(listBytes(maximum, elementBytes));
     }

@@ -82,8 +82,8 @@ record ConnectionScope(
     }
 
     /**
-     * P-7 and P-8 of docs/protocol-peers.md: same network and group, not ourselves, and known if only known nodes
-     * may come.
+     * P-7 and P-8 of docs/protocol-peers.md: the peer must have the same network and group, must not be this node, and
+     * must be on the allow-list if one is set.
      */
     private Optional<Rejection> judge(Hello hello, PeerAddress remote) {
         if (!hello.network().equals(config.network())) {
@@ -121,7 +121,7 @@ record ConnectionScope(
         }
     }
 
-    /** Where the other end of a TCP connection is, a zone left out. */
+    /** The remote address of a TCP connection, without the zone. */
     static PeerAddress addressOf(NetSocket socket) {
         return new PeerAddress(
                 PeerAddress.withoutZone(socket.remoteAddress().hostAddress()),

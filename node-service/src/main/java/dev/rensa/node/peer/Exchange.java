@@ -24,12 +24,12 @@ record Exchange(Kind kind, WorkCost cost, @Nullable FrameType request) {
         return new Exchange(Kind.NOTICE, cost, null);
     }
 
-    /** Asks for something; the asker turns to another peer if no answer comes in time. */
+    /** A request. The sender asks another peer if it times out. */
     static Exchange request(WorkCost cost) {
         return new Exchange(Kind.REQUEST, cost, null);
     }
 
-    /** Asks for something that always gets one answer, in request order. */
+    /** A request that always gets one response, in request order. */
     static Exchange requestInOrder(WorkCost cost) {
         return new Exchange(Kind.REQUEST_IN_ORDER, cost, null);
     }

@@ -53,7 +53,7 @@ final class FrameBuffer {
         return payload == null ? 0 : payloadLength;
     }
 
-    /** Whether bytes that arrived still wait to be cut. */
+    /** Whether received bytes are still waiting to be split into frames. */
     boolean hasBufferedBytes() {
         return chunkPosition < chunk.length;
     }
@@ -137,7 +137,10 @@ final class FrameBuffer {
         return FrameType.ofNumber(head[Integer.BYTES] & 0xff);
     }
 
-    /** Copies what has arrived of the payload and returns the array that holds it, exactly long once all is there. */
+    /**
+     * Copies the received part of the payload and returns its array. The array has the exact length once the payload is
+     * complete.
+     */
     private byte[] fill(byte[] target) {
         int take = Math.min(declaredLength - payloadLength, chunk.length - chunkPosition);
         byte[] grown = target;

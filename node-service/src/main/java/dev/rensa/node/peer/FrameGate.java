@@ -7,11 +7,11 @@ import dev.rensa.protocol.codec.MalformedException;
 interface FrameGate {
 
     /**
-     * Whether the frame may be read on now.
+     * Whether the frame may be read now.
      *
      * @param length of the payload, its type included
-     * @return false to leave it where it is; it is asked again whenever the next frame is
-     * @throws MalformedException if the frame must not come at all
+     * @return false to leave the frame unread; the gate is checked again at the next attempt to read a frame
+     * @throws MalformedException if the frame is not allowed
      */
     boolean begin(FrameType type, int length);
 }

@@ -94,7 +94,7 @@ enum FrameType {
                     maxBlockBytes -> Bytes32.LENGTH + Integer.BYTES + maxBlockBytes),
             answerTo(GET_BLOCK_TRANSACTIONS)),
 
-    /** 2 MiB that lie in memory are sent. */
+    /** Sends 2 MiB from memory. */
     GET_STATE_ROOTS(64, StateMessages.ROOTS_REQUEST, bytes(Bytes32.LENGTH), requestInOrder(WorkCost.flat(32))),
     STATE_ROOTS(
             65,
@@ -203,12 +203,12 @@ enum FrameType {
         return codec == null;
     }
 
-    /** Whether it asks for something that is made and sent. */
+    /** Whether this type is a request. */
     boolean isRequest() {
         return exchange.kind() == Exchange.Kind.REQUEST || isRequestInOrder();
     }
 
-    /** Whether it asks for something that comes in request order, so that no answer may be missing. */
+    /** Whether this type is a request that is answered in order, so that no response may be missing. */
     boolean isRequestInOrder() {
         return exchange.kind() == Exchange.Kind.REQUEST_IN_ORDER;
     }
@@ -249,7 +249,7 @@ enum FrameType {
         }
     }
 
-    /** Some bytes, and some more for each transaction that a block may have. */
+    /** A fixed size plus a size for each transaction that a block may have. */
     private static BodyLimit ofTransactions(int bytes, int bytesPerTransaction) {
         return new BodyLimit(
                 bytes + Block.MAX_TRANSACTIONS * bytesPerTransaction,

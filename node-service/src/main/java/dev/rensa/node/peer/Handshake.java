@@ -72,8 +72,8 @@ final class Handshake {
      *
      * @param dialed whether this side made the connection
      * @param binding what is unique to the TLS session, the same on both sides; empty without TLS
-     * @param judgeHello what the greeting itself rules out: another network, ourselves, a key not allowed
-     * @param judgeProven what rules out a node whose key is proved, asked by the dialer before it proves its own
+     * @param judgeHello rejects a hello from another network, from this node or with a key that is not allowed
+     * @param judgeProven may reject a node whose key is proved; called by the dialer before it proves its own
      */
     Handshake(
             NodeIdentity identity,

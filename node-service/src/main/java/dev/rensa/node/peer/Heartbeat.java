@@ -86,7 +86,7 @@ final class Heartbeat {
         return System.nanoTime() - lastHeardNanos > silenceNanos;
     }
 
-    /** Whether a queue that stands still for so long means a peer that reads nothing any more. */
+    /** Whether a send queue that is stalled for this long means that the peer has stopped reading. */
     boolean isStalled(long stalledNanos) {
         return stalledNanos > silenceNanos;
     }

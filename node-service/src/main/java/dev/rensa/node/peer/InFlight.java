@@ -40,7 +40,7 @@ final class InFlight {
         }
     }
 
-    /** Runs the task once, as soon as half is free: at once or on the thread that makes it so. */
+    /** Runs the task once, when half of the capacity is free: immediately, or on the thread that frees it. */
     void whenDrained(Runnable task) {
         Runnable now;
         synchronized (this) {

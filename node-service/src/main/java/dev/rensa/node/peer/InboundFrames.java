@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class InboundFrames implements FrameGate {
 
-    /** Frames up to this length take nothing of the shared budget: the number in flight bounds them. */
+    /** Frames up to this length do not use the shared budget. The in-flight message limit bounds them. */
     static final int SHORT_BYTES = 4_096;
 
-    /** A long frame that has begun holds memory that others may need, so it must come at this pace at least. */
+    /** The minimum speed of a large incoming frame, because it holds memory that other peers may need. */
     static final int MIN_BYTES_PER_SECOND = 256 * 1024;
 
     /** How long it may stall while others wait for that memory. */
@@ -37,7 +37,7 @@ final class InboundFrames implements FrameGate {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-    /** A whole frame; {@link #done} gives back what it held, once nothing of it is needed any more. Any thread. */
+    /** A complete frame. Call {@link #done} from any thread to release its memory when it is no longer needed. */
     static final class Incoming {
         private final byte[] payload;
         private final Runnable done;
@@ -123,17 +123,17 @@ final class InboundFrames implements FrameGate {
         return quotas;
     }
 
-    /** From now on other frames than those of the handshake may come. */
+    /** Allows frame types other than those of the handshake. */
     void endHandshake() {
         frames.endHandshake();
     }
 
-    /** Whether this side reads nothing at present, so that silence says nothing about the peer. Any thread. */
+    /** Whether reading is paused. The peer's silence is then meaningless. From any thread. */
     boolean isPaused() {
         return paused;
     }
 
-    /** Whether a long frame that has begun comes too slowly. */
+    /** Whether a partly received large frame is arriving too slowly. */
     boolean isOverdue(long nowNanos) {
         if (share == null || !share.isGranted() || paused) {
             return false;
@@ -150,7 +150,7 @@ final class InboundFrames implements FrameGate {
         }
     }
 
-    /** Nothing more is taken. */
+    /** Stops accepting bytes. */
     void close() {
         open = false;
         if (share != null) {

@@ -122,7 +122,7 @@ final class LinkTable {
         return Optional.empty();
     }
 
-    /** The dial that may hold this key has ended, one way or the other. */
+    /** The dial that may hold this key has ended, successfully or not. */
     synchronized void endDial(NodeKey key, PeerConnection link) {
         dials.remove(key, link);
     }
@@ -204,9 +204,9 @@ final class LinkTable {
     }
 
     /**
-     * Whether a new connection takes the place of one to the same node. Both nodes must come to the same answer. When
-     * both dialled at about the same moment, the connection survives whose dialer has the lower key. A node dials no
-     * node that it is connected to; so if the present link is older than any handshake can last, the peer has lost it.
+     * Whether a new connection replaces an existing one to the same node. Both nodes must come to the same answer. When
+     * both dialled at about the same moment, the connection whose dialer has the lower key is kept. A node never dials
+     * a connected node. So if the existing link is older than any handshake can last, the peer has lost it.
      */
     private boolean replaces(PeerConnection link, PeerConnection present) {
         boolean stale = present.ageMillis() > 2L * limits.handshakeTimeoutMillis();

@@ -31,7 +31,7 @@ public final class NodeIdentity {
     /** Name of the key's file: 64 hexadecimal digits and a line feed. */
     public static final String FILE_NAME = "node.key";
 
-    /** Far more than the file holds; a larger one is something else. */
+    /** Far above the expected size. A larger file is not a key file. */
     private static final long MAX_FILE_BYTES = 256;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -113,7 +113,7 @@ public final class NodeIdentity {
         Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Mode 0600 where files have modes; elsewhere the directory's own protection must do. */
+    /** Uses mode 0600 where supported. Other file systems rely on the directory's permissions. */
     private static FileAttribute<?>[] ownerOnly(Path file) {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {

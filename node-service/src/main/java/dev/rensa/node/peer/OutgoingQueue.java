@@ -116,12 +116,12 @@ final class OutgoingQueue {
         }
     }
 
-    /** Whether an answer may be made: neither this peer nor all together have left too much unread. */
+    /** Whether a response may be built. Unread data must be within both the per-peer and the total limit. */
     boolean hasRoom() {
         return queuedBytes.get() <= maximumBytes / 4 && budget.hasRoomForAnswers();
     }
 
-    /** Whether all peers together have left so much unread that none of them is answered. */
+    /** Whether the unread data of all peers together blocks all responses. */
     boolean isCrowded() {
         return !budget.hasRoomForAnswers();
     }
@@ -134,7 +134,7 @@ final class OutgoingQueue {
         return sentBytes.get();
     }
 
-    /** How long the peer has read nothing although something waits; 0 when nothing waits. */
+    /** How long the peer has read nothing while data is queued; 0 if the queue is empty. */
     long stalledNanos(long nowNanos) {
         return queuedBytes.get() == 0 ? 0 : nowNanos - progressNanos;
     }

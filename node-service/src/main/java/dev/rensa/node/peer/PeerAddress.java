@@ -23,7 +23,7 @@ public record PeerAddress(String host, int port) {
     private static final Pattern NAME =
             Pattern.compile("[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?(?:\\.[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?)*");
 
-    /** Form only: whether the groups make sense shows when it is dialled. */
+    /** Checks only the syntax. Invalid groups are detected when the address is dialled. */
     private static final Pattern IPV6 = Pattern.compile("[0-9a-f:]{2,39}|[0-9a-f:]{2,30}:[0-9.]{7,15}");
 
     /**

@@ -191,7 +191,7 @@ final class PeerConnection implements PeerLink {
         }
     }
 
-    /** From now on nothing is received; called on the writer thread, with the news that this link is gone. */
+    /** Stops delivering messages. Called on the writer thread when the disconnect is reported. */
     void endDelivery() {
         deliveryEnded = true;
     }

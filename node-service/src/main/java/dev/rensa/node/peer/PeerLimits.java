@@ -38,7 +38,7 @@ public record PeerLimits(
 
     private static final int MEBIBYTE = 1024 * 1024;
 
-    /** The budgets hold a few of the largest frames of the usual networks, and leave a small heap its room. */
+    /** The budgets hold a few of the largest frames of the usual networks, and fit into a small heap. */
     public static final PeerLimits DEFAULT = new PeerLimits(
             64,
             8,
@@ -85,7 +85,7 @@ public record PeerLimits(
         return maxPeers == 1 ? 1 : maxPeers - Math.max(1, maxPeers / 8);
     }
 
-    /** The same with other numbers of connections. */
+    /** A copy with different connection limits. */
     public PeerLimits withPeers(int newMaxPeers, int newMaxOutbound, int newMaxPerAddress) {
         return new PeerLimits(
                 newMaxPeers,
@@ -104,7 +104,7 @@ public record PeerLimits(
                 banMillis);
     }
 
-    /** The same with other times. */
+    /** A copy with different time limits. */
     PeerLimits withTimes(int newHandshakeTimeoutMillis, int newPingIntervalMillis, int newSilenceMillis) {
         return new PeerLimits(
                 maxPeers,
@@ -123,7 +123,7 @@ public record PeerLimits(
                 banMillis);
     }
 
-    /** The same with other bounds on memory and work. */
+    /** A copy with different memory and work limits. */
     PeerLimits withBudgets(
             int newInFlightMessages, long newInFlightBytes, long newReceiveBytes, long newSendBytes, int newWork) {
         return new PeerLimits(

@@ -24,7 +24,7 @@ public interface PeerLink {
         return true;
     }
 
-    /** Whether this side reads nothing of the peer at present, so that its silence says nothing. From any thread. */
+    /** Whether reading from the peer is paused. Its silence is then meaningless. From any thread. */
     boolean isPaused();
 
     /** Milliseconds by which the peer's clock is ahead of this node's; empty if that is not known. From any thread. */

@@ -76,7 +76,7 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Prepares everything and connects nothing.
+     * Creates the transport without opening connections.
      *
      * @param tip our canonical tip, asked at every handshake from any thread
      * @param names asked for the addresses of every host that is dialled by name
@@ -178,7 +178,7 @@ public final class PeerTransport implements AutoCloseable {
         return scope.receiveBudget().usedBytes();
     }
 
-    /** Peers that are not read because all together send too much. */
+    /** Peers whose reading is paused because the shared receive budget is used up. */
     public int waitingForRoom() {
         return scope.receiveBudget().waiting();
     }
@@ -331,8 +331,8 @@ public final class PeerTransport implements AutoCloseable {
     }
 
     /**
-     * Says goodbye to every peer and closes all connections, within {@link #CLOSE_MILLIS} and a little. Not to be
-     * called on an event loop. Doing so twice is harmless.
+     * Says goodbye to every peer and closes all connections, in little more than {@link #CLOSE_MILLIS} at most. Not to
+     * be called on an event loop. Idempotent.
      */
     @Override
     public void close() {
@@ -349,7 +349,7 @@ public final class PeerTransport implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         open.forEach(link -> links.remove(link, rejection));
-        // Only now: closing them cuts their connections, and no goodbye would get through.
+        // Close them last, because that cuts their connections and would drop the goodbyes.
         server.close();
         client.close();
         decoders.shutdownNow();

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 final class PendingRequests {
 
-    /** Transactions that a peer said are gone stay owed; what is owed beyond this many is forgotten. */
+    /** Caps the count of outstanding transactions, because those that a peer reports as missing stay in the count. */
     static final int MAX_TRANSACTIONS_OWED = 1 << 20;
 
     private final Map<FrameType, Integer> owed = new EnumMap<>(FrameType.class);
@@ -61,8 +61,8 @@ final class PendingRequests {
     }
 
     /**
-     * Transactions came; they may come in several messages, but not in empty ones, nor more of them than were asked
-     * for.
+     * Records received transactions. They may arrive in several non-empty messages, and must not exceed the requested
+     * number.
      *
      * @throws MalformedException if they were not requested
      */

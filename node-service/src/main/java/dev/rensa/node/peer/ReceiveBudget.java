@@ -33,7 +33,7 @@ final class ReceiveBudget {
      */
     record Quota(Object owner, long maximumBytes) {}
 
-    /** Room for one frame. */
+    /** A memory reservation for one frame. */
     final class Share {
         private final int bytes;
         private final List<Quota> quotas;
@@ -65,7 +65,7 @@ final class ReceiveBudget {
             return quotas.stream().anyMatch(quota -> held.contains(quota) && !holds(quota, bytes));
         }
 
-        /** Gives it back, or stops waiting for it. Idempotent. */
+        /** Releases the memory, or stops waiting for it. Idempotent. */
         void release() {
             List<Share> next;
             synchronized (ReceiveBudget.this) {
@@ -84,7 +84,7 @@ final class ReceiveBudget {
         }
     }
 
-    /** Takes a maximum that holds the longest frame. */
+    /** Creates the budget. It must be large enough for the longest frame. */
     ReceiveBudget(long maximumBytes) {
         this.maximumBytes = maximumBytes;
     }
@@ -108,7 +108,7 @@ final class ReceiveBudget {
         return usedBytes;
     }
 
-    /** How many shares are waited for. */
+    /** The number of waiting reservations. */
     synchronized int waiting() {
         return waiting.size();
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** An ordered list of eight-byte transaction ids. Immutable; on the wire a u32 count and the numbers. */
 public final class ShortIds {
 
-    /** Bytes of one. */
+    /** The size of one id in bytes. */
     public static final int BYTES = Long.BYTES;
 
     private final long[] values;

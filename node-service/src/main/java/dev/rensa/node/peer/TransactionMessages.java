@@ -50,7 +50,7 @@ final class TransactionMessages {
                 body -> ids.apply(body).size() * ShortIds.BYTES);
     }
 
-    /** Bytes that these take one after another. */
+    /** The total encoded size of these transactions in bytes. */
     static int sizeOf(List<Transaction> transactions) {
         return transactions.stream().mapToInt(Transaction::size).sum();
     }

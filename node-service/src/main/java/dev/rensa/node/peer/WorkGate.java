@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class WorkGate {
 
-    /** Pause before what waits is checked again. */
+    /** The delay before waiting work is checked again. */
     static final long RETRY_MILLIS = 20;
 
     /** Runs a task after {@link #RETRY_MILLIS}, on a thread that may wait for the writer. */
@@ -54,12 +54,12 @@ final class WorkGate {
         this.bucket = new TokenBucket(0, nanos.getAsLong());
     }
 
-    /** Something that needs no answer: its task runs now or when its turn comes. */
+    /** Submits work that needs no response. It runs immediately or waits in order. */
     void tell(Work work) {
         pass(work, told);
     }
 
-    /** A request: the same, but only while there is room for an answer. */
+    /** Submits a request. It also waits until there is memory for the response. */
     void ask(Work work) {
         pass(work, asked);
     }

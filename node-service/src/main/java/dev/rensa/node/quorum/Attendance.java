@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * In which slots each validator was heard last. A leader that took part in none of the last slots is not waited for until it is
- * heard again. Writer thread only.
+ * Tracks the last slot in which each validator was active. This node does not wait for a leader that was inactive in
+ * the recent slots, until it is active again. Writer thread only.
  */
 final class Attendance {
     private final Map<PublicKey, Long> heard = new HashMap<>();
@@ -20,7 +20,10 @@ final class Attendance {
         return heard.getOrDefault(validator, 0L);
     }
 
-    /** Whether everybody else had a turn since this validator was heard. One that was never heard gets one turn. */
+    /**
+     * Whether all others have led a slot since this validator was last active. A validator that was never active gets
+     * one turn.
+     */
     boolean isAbsent(PublicKey validator, long slot, Validators validators) {
         return heard.computeIfAbsent(validator, _ -> slot) + validators.size() < slot;
     }

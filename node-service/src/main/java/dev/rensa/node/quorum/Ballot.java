@@ -10,8 +10,8 @@ import dev.rensa.protocol.quorum.Validators;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Whom this validator wants to add or remove. It outlasts a restart, since a block without it would withdraw it. Writer thread
- * only.
+ * The key that this validator votes to add or remove. It is persisted, because a block without it would withdraw the
+ * vote after a restart. Writer thread only.
  */
 final class Ballot {
     private static final byte[] KEY = "quorum-ballot".getBytes(StandardCharsets.US_ASCII);

@@ -8,8 +8,8 @@ import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
 
 /**
- * Sends the certificates before the headers that they prove, so that everything which sends headers works on quorum networks as
- * on others. Safe for use by several threads, as the link is.
+ * Sends certificates before the headers that they prove, so code that sends headers needs no special case for quorum
+ * networks. Thread-safe, like the underlying link.
  */
 final class CertifiedLink extends ForwardingLink {
     private final VotingConsensus consensus;
@@ -29,7 +29,7 @@ final class CertifiedLink extends ForwardingLink {
         };
     }
 
-    /** The last header of an answer needs a certificate, so the answer ends with the last that has one. */
+    /** The last header of a response needs a certificate, so the response ends at the last certified header. */
     private boolean sendHeaders(List<BlockHeader> headers) {
         List<BlockHeader> proven = consensus.provenPart(headers);
         return sendProven(proven, new Message.Headers(proven));

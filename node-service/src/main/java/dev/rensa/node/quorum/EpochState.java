@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the header chain says about its validators, as of one block.
+ * The validator state at one block, derived from the headers.
  *
  * @param tip the block
  * @param tipSlot slot in which the block was finalized; for the last block of an epoch, in which it was made
- * @param epoch number of the present validators, from 0
- * @param validators who decide about the next block
- * @param ballots whom each validator wants to add or remove
+ * @param epoch number of the current validator set, from 0
+ * @param validators the validators that vote on the next block
+ * @param ballots the key that each validator wants to add or remove
  */
 public record EpochState(
         BlockHash tip, long tipSlot, long epoch, Validators validators, Map<PublicKey, PublicKey> ballots) {
@@ -58,7 +58,7 @@ public record EpochState(
                 : new EpochState(block, slot, epoch, validators, changed);
     }
 
-    /** What votes name as their epoch. */
+    /** The epoch id used in votes. */
     Hash epochId() {
         return validators.epochId(epoch);
     }

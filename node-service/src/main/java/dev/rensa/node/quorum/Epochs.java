@@ -18,7 +18,7 @@ record Epochs(Validators first, List<End> ends) {
     /**
      * The last block of an epoch.
      *
-     * @param key that came or went with it
+     * @param key the key that this block added or removed
      */
     record End(long height, PublicKey key) {}
 
@@ -43,7 +43,7 @@ record Epochs(Validators first, List<End> ends) {
         return ends.stream().filter(end -> end.height() < height).toList();
     }
 
-    /** Who decided about the block at a height. */
+    /** The validators that voted on the block at a height. */
     Validators validatorsAt(long height) {
         Validators validators = first;
         for (End end : endsBelow(height)) {

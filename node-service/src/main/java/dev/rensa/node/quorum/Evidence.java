@@ -11,19 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first two contradicting votes of each validator that contradicted itself. They stay until the node's data is deleted:
- * operators must know whom to remove. The writer thread adds; any thread reads.
+ * The first two contradicting votes of each validator that contradicted itself. They are kept until the node's data is
+ * deleted, because operators must know which validator to remove. The writer thread adds; any thread reads.
  */
 public final class Evidence {
     private static final byte[] KEY = "quorum-evidence".getBytes(StandardCharsets.US_ASCII);
 
-    /** More validators than a network replaces in its life. */
+    /** More validators than a network is expected to replace in its lifetime. */
     private static final int MAX_PAIRS = 1_000;
 
     private final ChainStorage storage;
     private volatile List<Pair> pairs;
 
-    /** Two votes of one validator that exclude each other. */
+    /** Two conflicting votes of one validator. */
     public record Pair(Vote one, Vote other) {
 
         private static Pair read(ByteReader reader) {
@@ -43,7 +43,7 @@ public final class Evidence {
         return pairs;
     }
 
-    /** Keeps a pair; returns false if this validator is known already. */
+    /** Stores a pair. Returns false if evidence against this validator already exists. */
     boolean add(Pair pair) {
         boolean isKnown = pairs.stream()
                 .anyMatch(known -> known.one().validator().equals(pair.one().validator()));

@@ -6,7 +6,7 @@ import dev.rensa.protocol.quorum.Vote;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Keeps evidence and passes it on to the other validators, before it tells anybody here. Writer thread only. */
+/** Stores evidence and forwards it to the other validators before notifying local listeners. Writer thread only. */
 final class EvidenceKeeper implements ValidatorEvents {
     private final Evidence evidence;
     private final Consumer<QuorumMessage> others;

@@ -9,7 +9,7 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.work.CompactTarget;
 import java.util.Optional;
 
-/** What headers of a quorum network must fulfil besides their certificates. */
+/** The header rules of a quorum network, apart from the certificate checks. */
 abstract class FinalHeaderRules implements Consensus {
 
     @Override
@@ -23,7 +23,7 @@ abstract class FinalHeaderRules implements Consensus {
         return Optional.empty();
     }
 
-    /** {@inheritDoc} It names whom the leader wants to add to the validators, or to remove. */
+    /** {@inheritDoc} It names the validator that the leader wants to add or remove. */
     @Override
     public Optional<Rejection> checkWithoutStateRoot(BlockHeader header) {
         return Optional.empty();

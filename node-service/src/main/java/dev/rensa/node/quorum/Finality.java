@@ -10,7 +10,7 @@ import java.util.List;
  * @param slot in which it was proposed
  * @param finalSlot in which it became final
  * @param epoch number of the set of validators
- * @param voters whose votes decided; empty if the proof of a later block is the only one here
+ * @param voters the validators whose votes finalized it; empty if this node has only the certificate of a later block
  * @param missed leaders that were skipped before
  */
 public record Finality(

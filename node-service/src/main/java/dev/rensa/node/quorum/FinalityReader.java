@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Reads off the chain and its certificates how blocks became final. From any thread. */
+/** Determines from the chain and its certificates how blocks became final. From any thread. */
 public final class FinalityReader {
 
-    /** Most skipped leaders that are named. After a long standstill thousands of slots may lie between two blocks. */
+    /** Maximum number of skipped leaders to list. After a long stall, two blocks may be thousands of slots apart. */
     private static final int MAX_MISSED = 100;
 
-    /** How far the next certificate may be: as many headers as one answer of a peer has. */
+    /** Maximum distance to the next certificate: the number of headers in one peer response. */
     private static final int MAX_HEADERS = 2_000;
 
     private final ChainView chain;
@@ -75,7 +75,7 @@ public final class FinalityReader {
     /**
      * How a validator took part in the newest blocks of its epoch.
      *
-     * @param voted for how many blocks its vote was among the first that decided
+     * @param voted the number of blocks for which its vote was part of the first quorum
      */
     public record Participation(long proposed, long missed, long voted) {
 

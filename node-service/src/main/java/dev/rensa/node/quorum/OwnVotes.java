@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The votes of this validator that may still matter, and the block that it voted for last. They are on the disk before anyone
- * sees them, so that this validator does not contradict itself after a crash. Writer thread only.
+ * This validator's votes that are still relevant, and the block that it last voted for. Votes are written to disk
+ * before they are sent, so the validator does not contradict itself after a crash. Writer thread only.
  */
 final class OwnVotes {
     private static final byte[] VOTES_KEY = "quorum-votes".getBytes(StandardCharsets.US_ASCII);
@@ -47,7 +47,7 @@ final class OwnVotes {
         }
     }
 
-    /** Whether there is a history. A lost volume has none. */
+    /** Whether a vote history exists. It is missing after the loss of a volume. */
     boolean isKnown() {
         return known;
     }
@@ -76,7 +76,7 @@ final class OwnVotes {
         return List.copyOf(votes);
     }
 
-    /** Begins or continues a history: this validator may vote from a slot on. */
+    /** Starts or continues the vote history, and permits voting from the given slot. */
     void permitFrom(long slot) {
         fromSlot = slot;
         known = true;

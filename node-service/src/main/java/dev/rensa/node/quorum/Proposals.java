@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends proposed blocks as short ids of their transactions, and puts received ones together from the mempool. Missing
+ * Sends proposed blocks as short ids of their transactions, and rebuilds received proposals from the mempool. Missing
  * transactions are requested from the sender. Writer thread only.
  */
 final class Proposals {
 
-    /** Blocks that are being put together; more than validators propose in the time that takes. */
+    /** Maximum number of blocks being rebuilt. Validators propose fewer than this during one rebuild. */
     private static final int MAX_OPEN = 32;
 
     private final Mempool mempool;
@@ -50,7 +50,7 @@ final class Proposals {
         return new Message.CompactBlock(block.header(), work, salt, ShortIds.of(ids), List.of());
     }
 
-    /** Begins to put a block together; empty while transactions are missing. */
+    /** Starts to rebuild a block. Returns empty while transactions are missing. */
     Optional<Block> received(PeerLink link, Message.CompactBlock compact) {
         Rebuild rebuild = new Rebuild(compact, compact.header().hash(), random.nextLong());
         if (!rebuild.isAmbiguous() && !rebuild.isComplete()) {
@@ -89,7 +89,7 @@ final class Proposals {
                 .filter(Proposals::isWhole);
     }
 
-    /** Another transaction of ours can have had the same short id. */
+    /** A different local transaction may have had the same short id. */
     private static boolean isWhole(Block block) {
         return block.computedRoot().equals(block.header().transactionsRoot());
     }

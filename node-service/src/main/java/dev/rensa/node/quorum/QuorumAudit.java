@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the certificates of a stored chain, from block 0 on, as a node does that synchronises. */
+/** Verifies the certificates of a stored chain from block 0, like a synchronising node. */
 public final class QuorumAudit {
 
     private static final int PAGE_HEADERS = 2_000;
 
-    /** The rules for headers without the certificates, for what reads headers that were checked already. */
+    /** The header rules without certificate checks, for code that reads already verified headers. */
     public static final Consensus CHECKED = new FinalHeaderRules() {
         @Override
         public Optional<Rejection> admit(List<BlockHeader> headers, StorageBatch batch) {

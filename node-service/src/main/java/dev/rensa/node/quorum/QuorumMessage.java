@@ -12,13 +12,13 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What nodes of a quorum network say to each other beside the messages of every network (docs/protocol-peers.md, section 9). */
+/** The additional peer messages of quorum networks (docs/protocol-peers.md, section 9). */
 sealed interface QuorumMessage {
 
-    /** Most votes in a message: those of all validators in several slots. */
+    /** Maximum number of votes per message: enough for all validators in several slots. */
     int MAX_VOTES = 1_024;
 
-    /** Most certificates in a message: one for each header of an answer. */
+    /** Maximum number of certificates per message: one for each header of a response. */
     int MAX_CERTIFICATES = 2_000;
 
     /** New or repeated votes. */
@@ -28,7 +28,7 @@ sealed interface QuorumMessage {
         }
     }
 
-    /** Proofs that blocks are final, sent before their headers; or that slots are decided. */
+    /** Certificates that blocks are final (sent before their headers) or that slots are decided. */
     record Certificates(List<Certificate> certificates) implements QuorumMessage {
         public Certificates {
             certificates = List.copyOf(certificates);
@@ -39,7 +39,8 @@ sealed interface QuorumMessage {
     record GetProposal(BlockHash block) implements QuorumMessage {}
 
     /**
-     * Where a validator stands. Before an answer come the certificates that the receiver lacks, and its newest vote.
+     * A validator's position. A response is preceded by the certificates that the receiver lacks and by the receiver's
+     * newest vote.
      *
      * @param height of its newest final block
      * @param slot that it works on
@@ -47,7 +48,7 @@ sealed interface QuorumMessage {
      */
     record Position(long height, long slot, boolean isAnswer) implements QuorumMessage {}
 
-    /** The message as the peer protocol carries it. */
+    /** Encodes this message for the peer protocol. */
     default Message toMessage() {
         ByteWriter writer = new ByteWriter(512);
         switch (this) {
@@ -62,7 +63,7 @@ sealed interface QuorumMessage {
     }
 
     /**
-     * Reads what the peer protocol carried.
+     * Decodes a message from the peer protocol.
      *
      * @throws MalformedException if the form is not canonical
      */

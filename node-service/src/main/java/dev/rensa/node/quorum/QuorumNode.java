@@ -38,7 +38,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /** Certificates that are kept for the headers which a peer sends next. */
     private static final int MAX_OFFERED = 4_096;
 
-    /** How long a block may arrive after its votes before it is asked for. */
+    /** How long to wait for a block after its votes arrive, before requesting it. */
     private static final long ARRIVAL_MILLIS = 150;
 
     /** Pause before a block is asked for again. */
@@ -67,7 +67,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private volatile ConsensusRole standing;
 
     /**
-     * Who this node is.
+     * This node's identity.
      *
      * @param key this node's key, which may be a validator's
      * @param signer signs with that key
@@ -87,7 +87,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
      * Creates the consensus of one node.
      *
      * @param storage where this validator's votes are kept
-     * @param node everything else that hears of connections and messages
+     * @param node the rest of the node, which is notified of connections and messages
      * @param finalBlocks takes a final block and makes it the head
      */
     public QuorumNode(
@@ -128,7 +128,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.standing = new ConsensusRole(false, false, 0, Optional.empty());
     }
 
-    /** Starts to take part. Call it once. */
+    /** Starts participating in the consensus. Call it once. */
     public void start() {
         validator.start();
         own.block().filter(this::lacksBody).ifPresent(finalBlocks);
@@ -181,17 +181,17 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 && chain.head().hash().equals(consensus.state().tip());
     }
 
-    /** Votes for a node to become a validator, or to be one no more. */
+    /** Votes to add a node to the validators or to remove it. */
     public void wish(PublicKey key, boolean shouldBeValidator) {
         ballot.set(key, shouldBeValidator);
     }
 
-    /** Lets a validator vote that lacks its history, because an operator knows that it cannot contradict itself. */
+    /** Allows a validator to vote without its history. The operator confirms that it cannot contradict itself. */
     public void permitVoting() {
         validator.resume();
     }
 
-    /** Lets this validator neither propose nor vote, or lets it go on. Not voting never harms the ledger. */
+    /** Suspends or resumes proposing and voting. Not voting never harms the ledger. */
     void beSilent(boolean shouldBeSilent) {
         validator.beSilent(shouldBeSilent);
     }
@@ -201,7 +201,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return validator.candidate(hash);
     }
 
-    /** What operators see. From any thread. */
+    /** The status shown to operators. From any thread. */
     public ConsensusRole standing() {
         return standing;
     }
@@ -241,7 +241,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             case Message.Consensus consensusMessage -> received(link, consensusMessage);
             case Message.CompactBlock compact
             when isProposal(link, compact) -> {
-                // A removed validator may not know yet that it is one no longer.
+                // A validator may not know yet that it was removed.
                 if (isValidator(link)) {
                     proposals.received(link, compact).ifPresent(validator::proposed);
                 }
@@ -305,7 +305,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         }
     }
 
-    /** The peer may wait in a slot that is forgotten here, or have a body that is missing here. */
+    /** The peer may be waiting in a slot that this node has discarded, or have a body that this node lacks. */
     private void sendNewestCertificate(PeerLink link, QuorumMessage.Position position) {
         if (position.slot() <= consensus.state().tipSlot() || !isCaughtUp()) {
             consensus
@@ -348,7 +348,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return mempool.view().pending() > 0 || isBallotOpen();
     }
 
-    /** Whether this node's wish is not on the chain yet. */
+    /** Whether this node's ballot is not on the chain yet. */
     private boolean isBallotOpen() {
         EpochState state = consensus.state();
         PublicKey wish = ballot.against(state.validators());
@@ -375,7 +375,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public void propose(Block block) {
-        // Validators need the proof that the parent is final before they can judge the block.
+        // Validators need the proof that the parent is final before they can validate the block.
         consensus
                 .certificate(block.header().parent())
                 .ifPresent(certificate -> broadcast(new QuorumMessage.Certificates(List.of(certificate))));

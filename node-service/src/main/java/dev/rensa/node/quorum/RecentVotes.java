@@ -18,7 +18,7 @@ import java.util.TreeMap;
  */
 final class RecentVotes {
 
-    /** Votes are kept for so many slots before the newest final block. */
+    /** Votes are kept for this many slots before the newest final block. */
     private static final int KEPT_SLOTS = 256;
 
     private final NavigableMap<Long, Map<Signer, Vote>> slots = new TreeMap<>();

@@ -7,16 +7,16 @@ import java.util.function.LongSupplier;
 /** Decides when a validator proposes, skips a slot and repeats its votes. Times are monotonic. Writer thread only. */
 final class SlotTimer {
 
-    /** How long a leader may take, at first. */
+    /** The initial leader timeout. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    /** Timeouts grow while no block becomes final, up to this. */
+    /** The maximum timeout. Timeouts grow while no block becomes final. */
     private static final long MAX_TIMEOUT_MILLIS = 5_000;
 
     /** How long a leader waits for the votes that make a notarized block final, before it proposes the block again. */
     private static final long FINALITY_WAIT_MILLIS = 500;
 
-    /** How often votes are repeated while nothing moves. */
+    /** How often votes are repeated while there is no progress. */
     private static final long REPEAT_MILLIS = 1_000;
 
     private final long spacingMillis;

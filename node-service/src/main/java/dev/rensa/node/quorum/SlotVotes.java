@@ -26,7 +26,7 @@ final class SlotVotes {
         }
     }
 
-    /** The vote of this kind that counts, which is the first. */
+    /** The first vote of this kind. Later ones do not count. */
     Optional<Vote> vote(PublicKey validator, VoteKind kind) {
         return Optional.ofNullable(of(kind).get(validator));
     }
@@ -44,7 +44,7 @@ final class SlotVotes {
         }
     }
 
-    /** Takes a valid certificate. */
+    /** Records a valid certificate. */
     void add(Certificate certificate) {
         certificates.putIfAbsent(certificate.statement().kind(), certificate);
     }

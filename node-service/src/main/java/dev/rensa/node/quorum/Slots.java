@@ -60,7 +60,7 @@ final class Slots {
         moveOn(vote.statement().slot());
     }
 
-    /** Takes a valid certificate of an open slot. */
+    /** Records a valid certificate of an open slot. */
     void add(Certificate certificate) {
         at(certificate.statement().slot()).add(certificate);
         moveOn(certificate.statement().slot());
@@ -141,14 +141,14 @@ final class Slots {
         return notarized;
     }
 
-    /** What a validator needs that still works on an earlier slot. */
+    /** The certificates needed by a validator that is still in an earlier slot. */
     List<Certificate> certificatesFrom(long slot) {
         List<Certificate> certificates = new ArrayList<>();
         slots.tailMap(slot, true).values().forEach(votes -> certificates.addAll(votes.certificates()));
         return certificates;
     }
 
-    /** Votes for slots after another one, to be counted again after the head has moved. */
+    /** Votes for slots after the given slot, to be counted again after the head has moved. */
     List<Vote> votesAfter(long slot) {
         List<Vote> votes = new ArrayList<>();
         slots.tailMap(slot, false).values().forEach(each -> votes.addAll(each.votes()));

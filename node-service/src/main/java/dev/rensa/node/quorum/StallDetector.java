@@ -3,17 +3,17 @@ package dev.rensa.node.quorum;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.Optional;
 
-/** Notices that no block becomes final although one should, and tells people why. Writer thread only. */
+/** Detects a stalled consensus and reports the reason. Writer thread only. */
 final class StallDetector {
 
-    /** Twice the longest timeout of a leader: nobody is to worry about a slot that is skipped. */
+    /** Twice the longest leader timeout, so that a skipped slot is not reported as a stall. */
     static final long NOTICED_MILLIS = 10_000;
 
     private long height = -1;
     private long sinceMillis;
 
     /**
-     * Looks at the present state.
+     * Checks the current state.
      *
      * @param hasWork whether a block should be made
      * @param present how many validators this node is connected to, itself included if it is one

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a two-faced validator tells one other node. As a leader it shows half of the validators a second block. Otherwise it
- * waits for the other's vote and agrees with it, whatever it is. Two such validators need no agreement to support the same
- * two blocks. Only the writer thread sends proposals and votes; other messages pass from any thread.
+ * The link from a two-faced validator to one peer. As leader, the validator sends a second block to half of the
+ * validators. Otherwise it waits for the peer's vote and casts the same vote. Two such validators support the same two
+ * blocks without coordination. Only the writer thread sends proposals and votes. Any thread may send other messages.
  */
 final class TwoFacedLink extends ForwardingLink {
 
@@ -26,10 +26,13 @@ final class TwoFacedLink extends ForwardingLink {
 
     private final ValidatorLab lab;
 
-    /** What it has agreed to, so that two liars do not agree with each other for ever. */
+    /** The statements already echoed. This prevents an endless loop between two two-faced validators. */
     private final Set<Statement> agreed = new LinkedHashSet<>();
 
-    /** Blocks in whose place the other has got the second one. Who asks for the first gets that, too. */
+    /**
+     * Blocks for which the peer received the second block instead. A request for the original also returns the second
+     * block.
+     */
     private final Set<BlockHash> replaced = new LinkedHashSet<>();
 
     TwoFacedLink(PeerLink link, ValidatorLab lab) {
@@ -60,7 +63,10 @@ final class TwoFacedLink extends ForwardingLink {
         return new Message.CompactBlock(twin, block.work(), block.salt(), ShortIds.of(), List.of());
     }
 
-    /** A leader's vote names its proposal, so it must come first. All other votes of its own follow those of the receiver. */
+    /**
+     * A leader's vote identifies its proposal, so it is sent first. All other votes of this validator echo the
+     * receiver's votes.
+     */
     private Stream<Vote> face(Vote vote) {
         Statement statement = vote.statement();
         if (!lab.isOwn(vote)) {
@@ -76,7 +82,7 @@ final class TwoFacedLink extends ForwardingLink {
                 : Stream.of(vote);
     }
 
-    /** Votes as the other does. */
+    /** Casts the same vote as the peer. */
     void agreeWith(List<Vote> votes) {
         sendVotes(votes.stream()
                 .filter(vote -> vote.validator().equals(key().key()))

@@ -21,8 +21,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * This node as a validator: when it proposes a block, and which votes it casts (docs/protocol.md §11). {@link #step} does
- * whatever the present state permits; call it after every change and every few milliseconds. Writer thread only.
+ * Decides when this validator proposes a block and which votes it casts (docs/protocol.md §11). {@link #step} performs
+ * all actions that the current state permits. Call it after every change and every few milliseconds. Writer thread
+ * only.
  */
 final class Validator {
 
@@ -140,7 +141,7 @@ final class Validator {
         if (!isNewEpoch) {
             before.certificatesFrom(reached.tipSlot() + 1).forEach(slots::add);
         } else if (own.highestSlot() == 0) {
-            // It took the network for new, but a whole epoch has passed without a vote from this volume.
+            // The validator assumed a new network, but a whole epoch has passed without a vote from this volume.
             mayVote = false;
         }
         later.forEach(slots::add);
@@ -164,7 +165,7 @@ final class Validator {
         }
     }
 
-    /** What another validator lacks that works on an earlier slot, and its newest vote. */
+    /** The certificates needed by a validator that is still in an earlier slot, and that validator's newest vote. */
     List<QuorumMessage> answerTo(PublicKey validator, QuorumMessage.Position position) {
         List<QuorumMessage> answers = new ArrayList<>();
         List<Certificate> lacking = slots.certificatesFrom(position.slot());
@@ -267,7 +268,7 @@ final class Validator {
         return Optional.ofNullable(candidates.get(hash)).map(candidate -> candidate.block);
     }
 
-    /** Does everything that is due. */
+    /** Performs all actions that are due. */
     void step() {
         if (!mayVote && isActive()) {
             OptionalLong from = permit.fromSlot(validators(), node.height(), slots.current(), node.isNewValidator());
@@ -280,7 +281,10 @@ final class Validator {
         repeat();
     }
 
-    /** Votes in the current slot on an operator's order. Its votes that peers have returned become its history. */
+    /**
+     * Resumes voting in the current slot at an operator's request. The history is rebuilt from this validator's votes
+     * that peers returned.
+     */
     void resume() {
         own.add(
                 slots.votesAfter(slots.finalSlot()).stream()
@@ -300,7 +304,7 @@ final class Validator {
         own.permitFrom(Math.max(slot, own.fromSlot()));
     }
 
-    /** Hands a final block to the chain, once it is here. */
+    /** Passes a final block to the chain once the block is available. */
     private boolean finish() {
         Optional<Certificate> certificate = slots.finalization();
         if (certificate.isEmpty()) {
@@ -343,7 +347,7 @@ final class Validator {
                 : isLeader ? leaderProposal() : proposalOf(validators().leader(slot));
         proposal.ifPresent(hash -> cast.add(sign(slot, VoteKind.NOTARIZE, hash)));
         Optional<Block> block = proposal.flatMap(this::candidate);
-        // After a restart the slot may be open again in which this validator has voted for finality.
+        // A restart may reopen the slot in which this validator voted to finalize.
         boolean maySkip = own.find(slot, VoteKind.SKIP).isEmpty()
                 && own.find(slot, VoteKind.FINALIZE).isEmpty();
         if (maySkip && isOverdue()) {
@@ -411,7 +415,7 @@ final class Validator {
         return candidate != null && candidate.isValid;
     }
 
-    /** Whether there is something to decide, so that the leader is waited for. */
+    /** Whether there is work to decide on. Only then does this validator wait for the leader. */
     private boolean isBusy() {
         return node.hasWork()
                 || timer.isHeartbeatDue()
@@ -436,7 +440,7 @@ final class Validator {
         boolean isWaiting = isActive() && !isSilent && (!mayVote || isBusy());
         if (isWaiting && timer.takeRepetition()) {
             node.broadcast(position(false));
-            // The votes of others, too: not all validators may be connected to each other.
+            // Also repeat the votes of others, because the validators may not be fully connected.
             List<Vote> votes = slots.votesAfter(slots.finalSlot());
             if (!votes.isEmpty()) {
                 node.broadcast(new QuorumMessage.Votes(

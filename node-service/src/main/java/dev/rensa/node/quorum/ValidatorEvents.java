@@ -4,10 +4,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Vote;
 
-/** Hears what operators of a quorum network must know, on the writer thread. It must return at once. */
+/** Receives the consensus events that matter to operators. Methods run on the writer thread and must not block. */
 public interface ValidatorEvents {
 
-    /** Hears nothing. */
+    /** Ignores all events. */
     ValidatorEvents NONE = new ValidatorEvents() {};
 
     /** A quorum skipped a slot of this leader. */
@@ -23,7 +23,7 @@ public interface ValidatorEvents {
     /** A validator contradicted itself. */
     default void evidence(Vote one, Vote other) {}
 
-    /** Another process votes with this validator's key. This one votes no more. */
+    /** Another process votes with this validator's key. This validator stops voting. */
     default void keyUsedElsewhere(Vote vote) {}
 
     /**

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** What a {@link Validator} needs of its node. */
 interface ValidatorHost {
 
-    /** Time that never goes back. */
+    /** Monotonic time. */
     long nowMillis();
 
     /** Height of the head. */
@@ -25,9 +25,10 @@ interface ValidatorHost {
     Optional<Block> draft(long slot);
 
     /**
-     * Judges a block on top of the head.
+     * Validates a block on top of the head.
      *
-     * @param whenDone whether it is valid; called once, later or within this call, and never if the head moves meanwhile
+     * @param whenDone whether it is valid; called once, later or within this call, and never if the head moves
+     *     meanwhile
      */
     void judge(Block block, Consumer<Boolean> whenDone);
 

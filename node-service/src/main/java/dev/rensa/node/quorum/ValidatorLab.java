@@ -25,9 +25,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets this node's validator lie, so that people see what the others make of it. It lies between the connections and
- * {@link QuorumNode}, which stays honest: it keeps its votes on the disk and never learns of the lies. A node without a lab
- * contains nothing of this, and a restart ends it. Writer thread only, but for {@link #behaviour}.
+ * Makes this node's validator misbehave, to demonstrate how the others react. It sits between the connections and
+ * {@link QuorumNode}. That class stays honest: it stores its votes on disk and never sees the conflicting ones. This
+ * class is used only if the lab is enabled, and a restart ends the misbehaviour. Writer thread only, except
+ * {@link #behaviour}.
  */
 public final class ValidatorLab implements PeerEvents {
 
@@ -40,10 +41,13 @@ public final class ValidatorLab implements PeerEvents {
     private final IdentityHashMap<PeerLink, TwoFacedLink> links = new IdentityHashMap<>();
     private volatile ValidatorBehaviour behaviour = ValidatorBehaviour.HONEST;
 
-    /** Highest slot in which this validator may have contradicted itself. It is stored, because others repeat lies after a restart. */
+    /**
+     * Highest slot in which this validator may have contradicted itself. It is stored, because peers repeat the
+     * conflicting votes after a restart.
+     */
     private long liedUpTo;
 
-    /** Begins honestly. */
+    /** Starts with honest behaviour. */
     public ValidatorLab(QuorumNode node, VotingConsensus consensus, QuorumNode.Self self, ChainStorage storage) {
         this.node = node;
         this.consensus = consensus;
@@ -96,7 +100,7 @@ public final class ValidatorLab implements PeerEvents {
         }
     }
 
-    /** The votes in a message; none if it is another one, or malformed. */
+    /** The votes in a message. Empty if the message has another type or is malformed. */
     static List<Vote> votesOf(Message message) {
         try {
             return message instanceof Message.Consensus consensusMessage
@@ -108,7 +112,10 @@ public final class ValidatorLab implements PeerEvents {
         }
     }
 
-    /** Others pass its lies back to it. Without this it would take them for votes of a copy of its key. */
+    /**
+     * Peers relay this validator's conflicting votes back to it. Without this filter it would assume that another
+     * process uses its key.
+     */
     private Message withoutLies(List<Vote> votes) {
         return new QuorumMessage.Votes(
                         votes.stream().filter(vote -> !isOwnLie(vote)).toList())
@@ -164,7 +171,7 @@ public final class ValidatorLab implements PeerEvents {
         return statement.epoch().equals(consensus.state().epochId());
     }
 
-    /** Signs what may contradict other votes of this validator. */
+    /** Signs a statement that may contradict other votes of this validator. */
     Vote lie(Statement statement) {
         if (statement.slot() > liedUpTo) {
             liedUpTo = statement.slot();

@@ -48,7 +48,7 @@ public final class VotingConsensus extends FinalHeaderRules {
     /**
      * Reads where the stored headers end, or begins with the validators of the genesis.
      *
-     * @param genesis one with validators
+     * @param genesis a genesis with validators
      */
     public VotingConsensus(Genesis genesis, BlockHash networkHash, ChainStorage storage) {
         this.genesis = genesis;
@@ -80,7 +80,9 @@ public final class VotingConsensus extends FinalHeaderRules {
                 .map(bytes -> ByteReader.decodeAll(bytes, Certificate::read));
     }
 
-    /** The headers up to the last that has a certificate here, with few enough ends of epochs for one message. */
+    /**
+     * The headers up to the last one with a stored certificate, limited so that their epoch ends fit into one message.
+     */
     List<BlockHeader> provenPart(List<BlockHeader> headers) {
         int end = headers.size();
         while (end > 0 && certificate(headers.get(end - 1).hash()).isEmpty()) {
@@ -89,7 +91,10 @@ public final class VotingConsensus extends FinalHeaderRules {
         return headers.subList(0, end);
     }
 
-    /** What a receiver needs to accept these headers: the proof of the last one and of each that ends an epoch. */
+    /**
+     * The certificates that a receiver needs to accept these headers: for the last header and for each that ends an
+     * epoch.
+     */
     public List<Certificate> certificatesFor(List<BlockHeader> headers) {
         List<Certificate> certificates = new ArrayList<>();
         for (int i = 0; i < headers.size(); i++) {
@@ -101,7 +106,7 @@ public final class VotingConsensus extends FinalHeaderRules {
         return certificates;
     }
 
-    /** Takes certificates for the headers that are judged next. They are verified with the headers. */
+    /** Supplies certificates for the headers that are validated next. They are verified with the headers. */
     public void offer(Collection<Certificate> certificates) {
         offered.clear();
         certificates.stream()
@@ -163,7 +168,7 @@ public final class VotingConsensus extends FinalHeaderRules {
                 : state.after(hash, header, ballot(header));
     }
 
-    /** Whether a header that follows a state says truly if the validators change with it. */
+    /** Whether the validator-change flag is correct in a header that follows the given state. */
     boolean isTruthful(EpochState before, BlockHeader header) {
         return Proposal.of(header).endsEpoch() == endsEpoch(before, header);
     }
@@ -173,7 +178,10 @@ public final class VotingConsensus extends FinalHeaderRules {
         return after(before, BlockHash.ZERO, header).epoch() > before.epoch();
     }
 
-    /** Two final blocks on one parent need more malicious validators than the network tolerates. People must decide then. */
+    /**
+     * Two final blocks on one parent need more malicious validators than the network tolerates. Operators must resolve
+     * this.
+     */
     private Rejection notFollowing(List<BlockHeader> headers, EpochState reached) {
         BlockHeader last = headers.getLast();
         Certificate certificate = offered.get(last.hash());
@@ -205,7 +213,9 @@ public final class VotingConsensus extends FinalHeaderRules {
         epochs = nextEpochs;
     }
 
-    /** Whom the leader of a block wants to add or remove; the zero key for nobody. Checkpoints have no room for it. */
+    /**
+     * The key that a block's leader wants to add or remove, or the zero key for none. Checkpoints have no room for it.
+     */
     private static PublicKey ballot(BlockHeader header) {
         return PublicKey.of(header.stateRoot().toBytes());
     }

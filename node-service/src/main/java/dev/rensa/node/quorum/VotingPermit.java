@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Decides from which slot on this validator may vote after a start. A validator whose storage lacks votes that it has cast (a
- * lost volume, a restored copy) could contradict them. It asks the others where they stand and waits until all slots are over in
- * which it may have voted. Writer thread only.
+ * Decides the first slot in which this validator may vote after a start. A validator whose storage lacks votes that it
+ * has cast (a lost volume, a restored copy) could contradict them. It asks the others for their positions and waits
+ * until every slot in which it may have voted has ended. Writer thread only.
  */
 final class VotingPermit {
     private final boolean hasHistory;
@@ -18,7 +18,7 @@ final class VotingPermit {
     /** The newest answers. Each validator sends its certificates, and the newest vote of this validator, before its answer. */
     private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
 
-    /** Highest slot of a vote that this validator has cast, as others have it. */
+    /** Highest slot of a vote that this validator has cast, as reported by peers. */
     private long heardSlot;
 
     VotingPermit(OwnVotes votes) {
@@ -36,7 +36,7 @@ final class VotingPermit {
     }
 
     /**
-     * The slot from which on it may vote; empty as long as too few others have reported their positions.
+     * The first slot in which this validator may vote. Empty until enough others have reported their positions.
      *
      * @param height of the newest final block here
      * @param current the first slot that is not decided, as far as is known here
@@ -61,9 +61,9 @@ final class VotingPermit {
         if (isComplete) {
             return OptionalLong.of(0);
         }
-        // This validator can have voted in slot s + 1 at most, where quorum − 1 others decided s.
-        // At least quorum − 1 − tolerated of them are honest and had reached s.
-        // It must catch up with so many validators that one of these is among them.
+        // This validator can have voted in slot s + 1 at most, where quorum − 1 others decided s. At least quorum − 1 −
+        // tolerated of them are honest and had reached s. It must catch up with enough validators to include one of
+        // these.
         long reached = answers.values().stream()
                 .filter(answer -> answer.height() <= height && answer.slot() <= current)
                 .count();

@@ -13,14 +13,16 @@ final class ClaimedTipTimeout {
     /** How long unproven claims are waited for. Peers that connect later are not waited for. */
     static final long PATIENCE_MILLIS = 60_000;
 
-    /** Headers by which the best branch must grow for the waiting to begin again: far more than are mined meanwhile. */
+    /**
+     * The number of new headers on the best branch that restarts the timeout. Far fewer are mined during one timeout.
+     */
     static final long PROGRESS_HEADERS = 500;
 
     private final Chain chain;
     private final PeerTips tips;
     private final InstantSource clock;
 
-    /** Since when claims are waited for, and how high the best header was then. */
+    /** When the timeout started, and the height of the best header at that time. */
     private long sinceMillis = Long.MAX_VALUE;
 
     private long sinceHeight;

@@ -41,7 +41,7 @@ final class PeerGracePeriod {
         }
     }
 
-    /** Whether others had time to show a better chain than that of those met first. */
+    /** Whether other peers have had time to show a better chain than the first peers. */
     boolean isComplete() {
         return dialledMillis == Long.MAX_VALUE
                 ? clock.millis() - metMillis > LONE_MILLIS

@@ -7,10 +7,10 @@ import java.util.Optional;
 /** Information about the branches that peers follow. */
 public interface PeerTips {
 
-    /** Whether no peer is believed to have a better header than we. */
+    /** Whether no peer is believed to have a better header than this node. */
     boolean areKnown();
 
-    /** Whether all peers that came by then and claim a better header have had time to show it. */
+    /** Whether all peers that connected by the given time and claim a better header have had time to show it. */
     boolean hadTheirTurn(long byMillis);
 
     /** A peer's tip, if its header is stored. */

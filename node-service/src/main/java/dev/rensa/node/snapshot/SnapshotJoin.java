@@ -355,7 +355,7 @@ public final class SnapshotJoin {
 
     private void prepare() {
         if (!mayInstall()) {
-            // A better branch showed up meanwhile, or may; what both states have in common stays.
+            // A better branch has appeared, or may appear. Data that both states share is kept.
             enter(State.CHUNKS);
         } else if (imports.prepare() && chain.install()) {
             giveUp();

@@ -32,9 +32,9 @@ final class StateProofs {
     }
 
     /**
-     * Whether every bucket of an answer has its root; of a part, whether it is the one after those that are known
-     * already. Whatever number of parts an answer claims, what lies left of the new part is known leaf by leaf then, so
-     * no account can be left out.
+     * Whether every bucket of a response matches its root. For a part, whether it directly follows the known parts. All
+     * leaves to the left of the new part are then known, so no account can be omitted, regardless of the claimed number
+     * of parts.
      *
      * @param before roots of the parts of the first bucket that are stored
      */

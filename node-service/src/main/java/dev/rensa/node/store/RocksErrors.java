@@ -24,7 +24,7 @@ final class RocksErrors {
         return new StorageException("the store in " + directory + " failed: " + advice(cause), cause);
     }
 
-    /** Held by this process or by another one; a lock file that may not be written is something else. */
+    /** Detects a lock held by this or another process. An unwritable lock file is a different error. */
     private static boolean isHeldLock(String message) {
         return DiskErrors.says(message, "lock hold by current process")
                 || (DiskErrors.says(message, "while lock file") && DiskErrors.says(message, "temporarily unavailable"));

@@ -20,12 +20,12 @@ final class RocksSettings implements AutoCloseable {
     /** Decompressed blocks, indexes and filters of all tables together. */
     private static final long BLOCK_CACHE_BYTES = 48L << 20;
 
-    /** Writes of all tables together that are in memory until they become files. */
+    /** The total size of the write buffers of all tables. */
     private static final long MEMTABLE_BYTES = 48L << 20;
 
     private static final long MEMTABLE_BYTES_PER_COLUMN = 16L << 20;
 
-    /** The log beyond which quiet tables are written out too, so that opening stays quick. */
+    /** The log size at which idle tables are also flushed, so that opening stays fast. */
     private static final long MAX_LOG_BYTES = 128L << 20;
 
     /** Values above this are kept beside the tables and not copied again when tables are merged. */
@@ -45,7 +45,7 @@ final class RocksSettings implements AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 .setDbWriteBufferSize(MEMTABLE_BYTES)
                 .setMaxTotalWalSize(MAX_LOG_BYTES)
-                // Damage is an error at once, not a value that is quietly missing.
+                // Report corruption as an error immediately, instead of as a missing value.
                 .setParanoidChecks(true)
                 // A record that a power loss tore ends the log; SyncMark notices if that was not the tail.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -97,7 +97,7 @@ final class RocksSettings implements AutoCloseable {
         return options;
     }
 
-    /** Hashes and keys do not shrink; what has integers and text in it does. */
+    /** Hashes and keys do not compress. Values with integers and text do. */
     private static CompressionType compression(Column column) {
         return switch (column) {
             case HEADERS, BODIES, UNDO, ACCOUNTS, META, REJECTIONS -> CompressionType.LZ4_COMPRESSION;

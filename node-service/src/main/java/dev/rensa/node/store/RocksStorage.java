@@ -61,7 +61,7 @@ public final class RocksStorage implements ChainStorage {
         this.directory = directory;
         this.syncToDisk = syncToDisk;
         Path files = format.ensure(directory);
-        // Before the first options object, which is native already.
+        // Must run before the first options object is created, because that object is native.
         RocksDB.loadLibrary();
         this.settings = new RocksSettings();
         this.newest = settings.reading();
@@ -203,7 +203,7 @@ public final class RocksStorage implements ChainStorage {
         }
     }
 
-    /** Waits for the disk, however it was opened. */
+    /** Syncs to disk, even if the store was opened without syncing. */
     public void persist() {
         use(() -> {
             long newest = database.getLatestSequenceNumber();

@@ -33,7 +33,7 @@ final class StoreFormat {
     private static final String FILE = "format-version";
     private static final String DATABASE = "ledger";
 
-    /** Far more than the file holds; a larger one is something else. */
+    /** Far above the expected size. A larger file is not a format file. */
     private static final long MAX_FILE_BYTES = 64;
 
     private final List<FormatStep> steps;

@@ -34,7 +34,7 @@ final class BodySync {
     /** How long a peer may take for a request, in addition to the time for its bytes, before others are asked. */
     static final long TIMEOUT_MILLIS = 2_000;
 
-    /** Bytes a millisecond that a peer should bring at least: about 8 Mbit/s. */
+    /** The minimum expected speed of a peer in bytes per millisecond: about 8 Mbit/s. */
     static final long PATIENT_BYTES_PER_MILLI = 1_000;
 
     /** After this time, the lowest missing body is also requested from an idle peer. */
@@ -107,7 +107,7 @@ final class BodySync {
         open.forEach(this::release);
     }
 
-    /** Gives every free peer something to do. */
+    /** Sends requests to every peer with free capacity. */
     void ask() {
         if (checkingBytes >= MAX_CHECKING_BYTES || flyingBytes >= MAX_FLYING_BYTES) {
             return;
@@ -247,7 +247,7 @@ final class BodySync {
         ask();
     }
 
-    /** The request is waited for no longer; what it did not bring is asked for again. */
+    /** Stops waiting for the request. Undelivered bodies are requested again. */
     private void release(BodyRequest request) {
         request.cancelTimeout();
         for (BlockHash hash : request.hashes) {

@@ -9,14 +9,14 @@ final class CatchUpSpeed {
     /** The length of the measuring window. */
     static final long WINDOW_MILLIS = 20_000;
 
-    /** Joins within this time are one sample, so that there are few of them. */
+    /** Blocks connected within this time form one sample, which limits the number of samples. */
     static final long SAMPLE_MILLIS = 1_000;
 
     private final Deque<Sample> samples = new ArrayDeque<>();
 
     private record Sample(long sinceMillis, long blocks, long transactions) {}
 
-    /** Blocks with so many transactions joined. */
+    /** Records connected blocks and their number of transactions. */
     void note(long nowMillis, long blocks, long transactions) {
         forget(nowMillis);
         Sample last = samples.peekLast();

@@ -129,7 +129,7 @@ final class HeaderSync {
         }
     }
 
-    /** Headers that are stored if they are worth it. */
+    /** Handles headers that are stored if they have enough work. */
     private void take(
             SyncPeer peer,
             @Nullable HeaderProof proof,
@@ -210,7 +210,7 @@ final class HeaderSync {
         } else if (branch.work().compareTo(request.work()) < 0) {
             blameForClaim(peer);
         } else {
-            // Our head has come so far meanwhile that its branch is not worth storing.
+            // The head has advanced meanwhile, so the peer's branch has too little work to be stored.
             pause(peer, REFUSED_PAUSE_MILLIS);
         }
     }
@@ -273,7 +273,7 @@ final class HeaderSync {
             SyncPeer peer, Optional<BlockEntry> continuation, Optional<BlockHash> from, Collection<SyncPeer> peers) {
         List<BlockHash> locator = new ArrayList<>(chain.locator());
         from.ifPresent(hash -> {
-            // A branch that is not the best yet is not in our locator: without this we would get the same again.
+            // The locator covers only the best branch. Without this, the peer would send the same headers again.
             locator.addFirst(hash);
             if (locator.size() > MessageLimits.MAX_LOCATOR) {
                 locator.remove(locator.size() - 2);

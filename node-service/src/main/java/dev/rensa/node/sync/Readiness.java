@@ -15,7 +15,7 @@ final class Readiness {
     /** Blocks of current work that may be missing for a node to become ready. */
     static final int READY_WITHIN = 2;
 
-    /** Blocks of current work that must be missing for it to stop being so. */
+    /** Blocks of current work that must be missing for it to become unready. */
     static final int UNREADY_BEYOND = 20;
 
     /**

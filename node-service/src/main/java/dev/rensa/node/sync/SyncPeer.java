@@ -67,10 +67,10 @@ final class SyncPeer {
     @Nullable
     HeaderProof headerProof;
 
-    /** Whether that request has waited for longer than others should. */
+    /** Whether that request has timed out. */
     boolean headersOverdue;
 
-    /** When the peer may be asked for headers again, after it gave reason to wait. */
+    /** The end of the backoff, after which the peer may be asked for headers again. */
     long headersNotBeforeMillis;
 
     /** How many bytes of bodies to ask for at once. It follows the peer's speed. */
@@ -102,10 +102,10 @@ final class SyncPeer {
         final long expectedBytes;
         boolean released;
 
-        /** Whether this is one of two requests for the same, because all waited for it. */
+        /** Whether this is one of two requests for the same body, sent because that body blocked progress. */
         boolean overtaken;
 
-        /** Takes the hashes in request order, and what their bodies will probably take. */
+        /** Takes the hashes in request order, and the estimated size of their bodies. */
         BodyRequest(Message.GetBodies message, long expectedBytes, long sentMillis) {
             super(message, sentMillis);
             this.hashes = new LinkedHashSet<>(message.hashes());
@@ -186,7 +186,9 @@ final class SyncPeer {
         work = newWork;
     }
 
-    /** Its claims do not count until it proves one: it did not answer, or what it answered did not confirm them. */
+    /**
+     * Ignores the peer's claims until it proves one, because it did not respond or its response did not confirm them.
+     */
     void doubt() {
         doubted = true;
     }
@@ -253,7 +255,7 @@ final class SyncPeer {
         }
     }
 
-    /** When it was asked what it has not answered yet; {@link Long#MAX_VALUE} if it owes nothing. */
+    /** The time of the peer's unanswered request; {@link Long#MAX_VALUE} if there is none. */
     long oldestRequestMillis() {
         BodyRequest oldest = bodyRequests.peekFirst();
         long bodies = oldest == null ? Long.MAX_VALUE : oldest.sentMillis();

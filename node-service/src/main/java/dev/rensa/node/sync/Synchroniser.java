@@ -44,7 +44,7 @@ public final class Synchroniser {
     private volatile List<PeerTip> statuses = List.of();
 
     /**
-     * Knows no peer yet.
+     * Starts without peers.
      *
      * @param serving where peers' requests are answered
      * @param comingOtherwise blocks whose bodies arrive by another route and are not asked for meanwhile
@@ -119,7 +119,7 @@ public final class Synchroniser {
         server.asked(link, request);
     }
 
-    /** Blocks joined the canonical chain; {@link #headChanged} follows when the head is where it should be. */
+    /** Blocks joined the canonical chain; {@link #headChanged} follows when the head has finished moving. */
     public void joined(List<Block> blocks) {
         long transactions =
                 blocks.stream().mapToLong(block -> block.transactions().size()).sum();
@@ -166,7 +166,10 @@ public final class Synchroniser {
                 && Readiness.isWithin(new ChainHead(peer.tip(), head.header(), peer.work()), head.work(), blocks);
     }
 
-    /** Whether all peers that came by then and claim better headers than are known here have had time to show them. */
+    /**
+     * Whether all peers that connected by the given time and claim better headers than are known here have had time to
+     * show them.
+     */
     public boolean hadTheirTurn(long byMillis) {
         return headers.hadTheirTurn(peers.values(), byMillis);
     }

@@ -88,7 +88,7 @@ public record AccountProofView(
      * @param asked whose account was asked for
      * @param trusted a header at a checkpoint height that the caller trusts: its hash is on a chain with enough work
      * @param checkpointInterval the network's
-     * @return empty if anything is not as it must be
+     * @return empty if any check fails
      */
     public Optional<AccountState> verify(Address asked, BlockHeader trusted, long checkpointInterval) {
         boolean fits = asked.toString().equals(address)

@@ -10,7 +10,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 
-/** Disturbs the links of a node on purpose. */
+/** Injects faults into the links of a node. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface LabApi {
@@ -20,7 +20,7 @@ public interface LabApi {
     @Path("lab")
     LabView lab();
 
-    /** Disturbs the link to one node, in place of what disturbed it before. An administrative call. */
+    /** Sets a fault on the link to one node, replacing any earlier fault. An administrative call. */
     @Administrative
     @PUT
     @Path("lab/links/{nodeKey}")
@@ -34,7 +34,7 @@ public interface LabApi {
     @Consumes(MediaType.APPLICATION_JSON)
     CompletionStage<LabView> disturbLinks(LinkFaultRequest fault);
 
-    /** Heals the link to one node; harmless if nothing disturbs it. An administrative call. */
+    /** Heals the link to one node; does nothing if it has no fault. An administrative call. */
     @Administrative
     @DELETE
     @Path("lab/links/{nodeKey}")

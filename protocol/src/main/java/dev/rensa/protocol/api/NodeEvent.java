@@ -109,8 +109,9 @@ public sealed interface NodeEvent {
      * Something happened among the validators of a quorum network.
      *
      * @param state {@code missed} (a quorum skipped the slot of this validator), {@code contradiction} (it signed two
-     *     votes that exclude each other), {@code key-used-elsewhere} (another process votes with this node's key, which
-     *     votes no more) or {@code waiting} (this node lacks votes that it may have cast, and votes from this slot on)
+     *     votes that exclude each other), {@code key-used-elsewhere} (another process votes with this node's key, so
+     *     this node stops voting) or {@code waiting} (this node lacks votes that it may have cast, and votes from this
+     *     slot on)
      */
     record ValidatorChanged(long timeMillis, String nodeKey, long slot, String state) implements NodeEvent {
         @Override
@@ -122,9 +123,9 @@ public sealed interface NodeEvent {
     /**
      * Events are missing before this one. A client that derives state from events must reload it.
      *
-     * @param reason {@code restarted} (the last event was one of an earlier start), {@code too-old} (it is kept no
-     *     more), {@code unknown-id}, {@code too-slow} (the stream ends here) or {@code overload} (the node could not
-     *     keep up)
+     * @param reason {@code restarted} (the last event was one of an earlier start), {@code too-old} (it is no longer
+     *     buffered), {@code unknown-id}, {@code too-slow} (the stream ends here) or {@code overload} (the node could
+     *     not keep up)
      * @param height height of the tip
      * @param tip hash of the tip
      */

@@ -16,7 +16,7 @@ public record PeersView(int maxPeers, List<PeerView> peers, int candidateCount, 
     /**
      * A connected node.
      *
-     * @param nodeKey its identity: a public key in hexadecimal; addresses come and go
+     * @param nodeKey its identity: a public key in hexadecimal; addresses can change
      * @param address where the connection leads, host:port
      * @param direction {@code inbound} or {@code outbound}
      * @param work its cumulative work, a decimal number

@@ -16,7 +16,7 @@ public enum ValidatorBehaviour {
     /** It proposes two blocks at a time, shows them to different validators and votes for both. */
     TWO_FACED;
 
-    /** As requests and answers have it, such as {@code two-faced}. */
+    /** The name in requests and responses, such as {@code two-faced}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -35,8 +35,8 @@ public record ValidatorsView(
      * @param self whether it is this node
      * @param connected whether this node is connected to it, or is it
      * @param proposed how many of the counted blocks it proposed
-     * @param missed how many slots were skipped that it led
-     * @param voted for how many of the counted blocks its vote was among the first that decided
+     * @param missed how many of its slots as leader were skipped
+     * @param voted for how many of the counted blocks its vote was part of the first quorum
      * @param ballot what it wants to change; absent if nothing
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

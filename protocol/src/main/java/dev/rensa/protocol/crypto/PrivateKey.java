@@ -43,7 +43,7 @@ public final class PrivateKey implements Destroyable, AutoCloseable {
     }
 
     /**
-     * The same key with bytes of its own, which lives on when this one is destroyed.
+     * An independent copy that stays usable after this key is destroyed.
      *
      * @throws IllegalStateException if this key was destroyed
      */

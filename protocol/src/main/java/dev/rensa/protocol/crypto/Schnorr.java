@@ -28,7 +28,7 @@ public final class Schnorr {
         try {
             return LIBRARY.verifySchnorr(signature.uncopied(), message32, key.toBytes());
         } catch (Secp256k1Exception e) {
-            // With all three lengths right, the library complains of one thing only: a key that is not on the curve.
+            // The three lengths are valid, so the library fails only for a key that is not on the curve.
             return false;
         }
     }

@@ -44,7 +44,7 @@ public final class Sha256 {
         return digest.digest();
     }
 
-    /** The hash of the hash, as block headers are named. */
+    /** Double SHA-256, as used for block hashes. */
     public static byte[] doubleHash(byte[] source) {
         MessageDigest digest = DIGEST.get();
         return digest.digest(digest.digest(source));

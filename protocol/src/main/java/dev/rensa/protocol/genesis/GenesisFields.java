@@ -18,7 +18,7 @@ final class GenesisFields {
     private static final Set<String> ALLOCATION = namesOf(AddressAllocation.class);
     private static final Set<String> QUORUM = namesOf(QuorumDocument.class);
 
-    /** The one field that not every genesis has. */
+    /** The only optional field. */
     private static final String OPTIONAL = "quorum";
 
     private GenesisFields() {}

@@ -14,7 +14,7 @@ public final class InvalidGenesisException extends IllegalArgumentException {
     }
 
     /**
-     * Blames one value.
+     * Reports one invalid value.
      *
      * @param pointer JSON pointer (RFC 6901) to the value in the document, such as {@code /subsidy}
      */

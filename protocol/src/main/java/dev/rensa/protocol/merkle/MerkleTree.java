@@ -20,7 +20,7 @@ public final class MerkleTree {
 
     private MerkleTree() {}
 
-    /** The root over 32-byte leaves in the given order; that of no leaves is the hash of nothing. */
+    /** The root over 32-byte leaves in the given order. The root of an empty tree is the hash of empty input. */
     public static Hash root(List<? extends Bytes32> leaves) {
         RootBuilder builder = new RootBuilder();
         for (Bytes32 leaf : leaves) {
@@ -29,7 +29,7 @@ public final class MerkleTree {
         return builder.root();
     }
 
-    /** The root over leaves of any length, in the given order; that of no leaves is the hash of nothing. */
+    /** The root over leaves of any length, in the given order. The root of an empty tree is the hash of empty input. */
     public static Hash rootOfBytes(List<byte[]> leaves) {
         RootBuilder builder = new RootBuilder();
         for (byte[] leaf : leaves) {
@@ -87,8 +87,7 @@ public final class MerkleTree {
     }
 
     /**
-     * The proof for a leaf of a tree of which only one part is at hand, and of all parts the roots, as for {@link
-     * #rootOfParts}.
+     * The proof for a leaf, built from the leaves of its part and the roots of all parts (see {@link #rootOfParts}).
      *
      * @param leaves of the part in which the leaf lies
      * @param index of the leaf in the whole tree, from 0

@@ -29,7 +29,7 @@ public record Certificate(Statement statement, long signers, List<Signature> sig
         signatures = List.copyOf(signatures);
     }
 
-    /** Puts votes together that are equal, valid and of different validators of this epoch. */
+    /** Combines valid votes for the same statement from different validators of this epoch. */
     public static Certificate of(Collection<Vote> votes, Validators validators) {
         List<Vote> sorted = votes.stream()
                 .sorted(Comparator.comparing(Vote::validator))
@@ -71,7 +71,7 @@ public record Certificate(Statement statement, long signers, List<Signature> sig
         return writer.toBytes();
     }
 
-    /** The votes again. Bits beyond the last validator give none. */
+    /** The individual votes. Bits beyond the last validator are ignored. */
     public List<Vote> votes(Validators validators) {
         List<Vote> votes = new ArrayList<>(signatures.size());
         int next = 0;

@@ -39,12 +39,12 @@ public record Validators(List<PublicKey> keys) {
         return keys.size();
     }
 
-    /** How many may be malicious without harm to the ledger. */
+    /** The number of malicious validators that the ledger tolerates. */
     public int tolerated() {
         return (keys.size() - 1) / 3;
     }
 
-    /** Equal votes that decide: any two such groups share an honest validator. */
+    /** The number of matching votes required for a decision. Any two quorums share an honest validator. */
     public int quorum() {
         return (keys.size() + tolerated()) / 2 + 1;
     }

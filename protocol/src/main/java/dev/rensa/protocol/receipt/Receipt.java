@@ -35,7 +35,7 @@ public record Receipt(
 
     private static final HexFormat HEX = HexFormat.of();
 
-    /** A block that changed the validators, with the proof by the validators before. */
+    /** A block that changed the validators, with a certificate from the previous validators. */
     public record Change(BlockHeader header, Certificate certificate) {}
 
     public Receipt {

@@ -38,7 +38,7 @@ public record ReceiptDocument(
     /**
      * A change of the validators.
      *
-     * @param header of the block that made it; the field for the state root names the key that came or went
+     * @param header of the block that made it; the field for the state root names the key that was added or removed
      * @param certificate that this block is final, by the validators before the change
      */
     public record ChangeDocument(String header, String certificate) {}

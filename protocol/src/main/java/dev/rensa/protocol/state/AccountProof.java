@@ -21,15 +21,14 @@ public sealed interface AccountProof {
     List<Hash> statePath();
 
     /**
-     * The account in the state that a root commits to; empty if this proof proves nothing of the kind.
+     * The account in the state that a root commits to; empty if the proof is invalid.
      *
      * @param key whose account was asked for
      */
     Optional<AccountState> verify(PublicKey key, Hash stateRoot);
 
     /**
-     * The account one checkpoint interval below a header that carries a state root; empty if this proof proves nothing
-     * of the kind.
+     * The account one checkpoint interval below a header that carries a state root; empty if the proof is invalid.
      *
      * @param key whose account was asked for
      * @param header one that the caller trusts: its hash is on a chain with enough work

@@ -18,9 +18,9 @@ import java.util.Optional;
 public record StateBucket(List<AccountState> accounts) {
 
     /**
-     * A bucket with more accounts travels in parts of so many (768 KiB), the last of which may be smaller: keys are
-     * whatever senders choose to pay to, so any bucket can become large. A power of two, so that the roots of the parts
-     * lead to the bucket's.
+     * A larger bucket is sent in parts of this many accounts (768 KiB). The last part may be smaller. Any bucket can
+     * become large, because senders choose the recipient keys. The size is a power of two, so that the roots of the
+     * parts combine to the bucket's root.
      */
     public static final int PART_ACCOUNTS = 16_384;
 

@@ -68,7 +68,7 @@ public record TransferBody(
     }
 
     /**
-     * Joins it with a signature that was made elsewhere; whether that holds is {@link Transaction#isSignedFor}.
+     * Attaches an externally created signature. {@link Transaction#isSignedFor} verifies it.
      *
      * @throws MalformedException if a field breaks a rule of form
      */

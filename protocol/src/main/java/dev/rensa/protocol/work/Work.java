@@ -74,7 +74,7 @@ public record Work(BigInteger value) implements Comparable<Work> {
     static byte[] toBytes32(BigInteger number) {
         byte[] shortest = number.toByteArray();
         byte[] bytes = new byte[LENGTH];
-        // A number with its highest bit set brings a 33rd byte, a zero for the sign.
+        // If the highest bit is set, the encoding has a 33rd byte: a zero sign byte.
         int length = Math.min(shortest.length, LENGTH);
         System.arraycopy(shortest, shortest.length - length, bytes, LENGTH - length, length);
         return bytes;
