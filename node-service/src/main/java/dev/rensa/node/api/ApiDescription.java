@@ -52,7 +52,7 @@ public final class ApiDescription implements OASFilter {
             Map.entry("POST /mining/start", "Start the miner (administrative)"),
             Map.entry("POST /mining/stop", "Stop the miner (administrative)"),
             Map.entry("GET /lab", "Whether the lab is enabled, and its active faults"),
-            Map.entry("PUT /lab/validator", "Let this validator lie or stay silent (administrative)"),
+            Map.entry("PUT /lab/validator", "Make this validator honest, silent or two-faced (administrative)"),
             Map.entry("PUT /lab/links", "Cut several links, or add delay or loss to them (administrative)"),
             Map.entry(
                     "PUT /lab/links/{nodeKey}",

@@ -130,7 +130,7 @@ final class AuditBase {
             }
             if (!(replayed.acceptHeaders(headers, HeaderAudit.END_OF_TIME_MILLIS) instanceof HeaderOutcome.Accepted)) {
                 throw new StorageException(
-                        "the headers of the canonical chain from height " + first + " on are invalid");
+                        "the headers of the canonical chain from height " + first + " onward are invalid");
             }
         }
     }

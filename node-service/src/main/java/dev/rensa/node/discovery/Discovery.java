@@ -170,7 +170,7 @@ public final class Discovery {
         }
         return answer.handle((found, failure) -> {
                     if (failure != null) {
-                        LOG.debugf(failure, "discovery by %s found nothing this time", source.name());
+                        LOG.debugf(failure, "discovery by %s failed in this run", source.name());
                     } else {
                         found.forEach(address -> table.found(address, source.name(), clock.millis()));
                     }

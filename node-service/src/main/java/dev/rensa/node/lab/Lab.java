@@ -92,7 +92,7 @@ public final class Lab implements PeerEvents {
         if (next.size() > MAX_FAULTS) {
             return Optional.of(new Rejection(
                     RejectionReason.SENDER_LIMIT,
-                    "the lab disturbs " + MAX_FAULTS + " links at most; heal some of them first"));
+                    "the lab allows faults on " + MAX_FAULTS + " links at most; heal some of them first"));
         }
         stand(next);
         forMillis.ifPresent(millis -> timers.after(millis, () -> expire(keys, standing)));

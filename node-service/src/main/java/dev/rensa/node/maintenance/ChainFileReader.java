@@ -50,7 +50,7 @@ final class ChainFileReader {
 
     ChainFileReader(InputStream in) {
         this.in = in;
-        byte[] head = read(ChainFile.HEAD_BYTES, "its head");
+        byte[] head = read(ChainFile.HEAD_BYTES, "its header");
         if (!Arrays.equals(head, 0, ChainFile.MAGIC.length, ChainFile.MAGIC, 0, ChainFile.MAGIC.length)) {
             throw new MaintenanceException("The file is not an exported chain.");
         }

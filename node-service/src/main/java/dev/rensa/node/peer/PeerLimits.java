@@ -61,7 +61,7 @@ public record PeerLimits(
      * @throws IllegalArgumentException with a message that names the bound
      */
     public PeerLimits {
-        require(maxPeers >= 1 && maxPeers <= 10_000, "maxPeers", "lie in 1…10,000");
+        require(maxPeers >= 1 && maxPeers <= 10_000, "maxPeers", "be in 1…10,000");
         require(maxOutbound >= 1 && maxOutbound <= maxPeers, "maxOutbound", "be in 1…maxPeers");
         require(maxPerAddress >= 1, "maxPerAddress", "be at least 1");
         requireFrame(writeQueueBytes, "writeQueueBytes");

@@ -27,12 +27,12 @@ final class StallDetector {
         if (passed < NOTICED_MILLIS) {
             return Optional.empty();
         }
-        String begin = "No block has become final for " + passed / 1_000 + " s, although transactions wait.";
+        String begin = "No block has become final for " + passed / 1_000 + " s, although transactions are waiting.";
         return Optional.of(
                 present < validators.quorum()
                         ? begin + " This node reaches " + present + " of " + validators.size() + " validators, and "
                                 + validators.quorum()
-                                + " must agree. The network goes on when enough of them are back."
-                        : begin + " Enough validators are connected: their logs tell more.");
+                                + " must agree. Consensus resumes when enough validators reconnect."
+                        : begin + " Enough validators are connected. Check their logs.");
     }
 }

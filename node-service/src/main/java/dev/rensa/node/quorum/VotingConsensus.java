@@ -130,7 +130,7 @@ public final class VotingConsensus extends FinalHeaderRules {
             BlockHash hash = header.hash();
             long slot = Proposal.of(header).slot();
             if (slot <= reached.tipSlot()) {
-                return rejected("block " + hash + " names slot " + slot + ", which is over");
+                return rejected("block " + hash + " is for slot " + slot + ", which has ended");
             }
             if (!isTruthful(reached, header)) {
                 return rejected("block " + hash + " has a wrong validator-change flag");
@@ -149,7 +149,7 @@ public final class VotingConsensus extends FinalHeaderRules {
                 batch.put(Column.META, certificateKey(hash), certificate.toBytes());
             } else if (i == headers.size() - 1 || after.epoch() > reached.epoch()) {
                 return Optional.of(new Rejection(
-                        RejectionReason.NOT_FINAL, "block " + hash + " came without the certificate that it is final"));
+                        RejectionReason.NOT_FINAL, "block " + hash + " arrived without a finality certificate"));
             }
             if (after.epoch() > reached.epoch()) {
                 nextEpochs = nextEpochs.endedAt(header.height(), ballot(header));
@@ -190,7 +190,7 @@ public final class VotingConsensus extends FinalHeaderRules {
         return new Rejection(
                 isProven ? RejectionReason.CONTRADICTS_FINAL_BLOCK : RejectionReason.INVALID_CERTIFICATE,
                 "block " + headers.getFirst().hash() + " does not follow the newest final block " + reached.tip()
-                        + (isProven ? ", and validators made both final" : ""));
+                        + (isProven ? ", and validators finalized both blocks" : ""));
     }
 
     private Optional<Rejection> verify(Certificate certificate, EpochState reached, BlockHeader header) {

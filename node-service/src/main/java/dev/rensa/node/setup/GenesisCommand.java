@@ -113,7 +113,7 @@ final class GenesisCommand implements Callable<Integer> {
         Genesis genesis = genesis(keys, words);
         folder.write(genesis, keys, words);
         PrintWriter out = out();
-        out.println("Made the network " + genesis.name() + " (" + genesis.networkHash() + "). Validators: "
+        out.println("Created the network " + genesis.name() + " (" + genesis.networkHash() + "). Validators: "
                 + keys.size() + ", accounts: " + genesis.allocations().size() + ".");
         folder.describe(words.isPresent()).forEach(line -> out.println("  " + line));
         out.println();

@@ -126,7 +126,7 @@ public final class CompactTarget {
         }
         BigInteger target = BigInteger.valueOf(mantissa).shiftLeft(8 * (size - MANTISSA_BYTES));
         if (target.signum() == 0) {
-            throw invalid(bits, "names zero");
+            throw invalid(bits, "encodes zero");
         }
         if (target.bitLength() > 256) {
             throw invalid(bits, "encodes a number of more than 256 bits");
