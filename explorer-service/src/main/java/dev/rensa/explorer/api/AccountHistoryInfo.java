@@ -18,7 +18,7 @@ public record AccountHistoryInfo(
      *
      * @param kind {@code in}, {@code out}, {@code self} (a transaction to itself) or {@code reward}
      * @param timestampMillis time of the block, milliseconds since 1970-01-01 UTC
-     * @param change what the account has more by it, fees counted, in mon; negative if less
+     * @param change signed change of the balance in mon, including fees
      * @param transaction absent for a reward
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

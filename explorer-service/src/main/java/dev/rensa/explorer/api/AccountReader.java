@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened to accounts, rewards included, for programs and pages alike. */
+/** What has happened to accounts, rewards included, for the API and the pages. */
 @ApplicationScoped
 public class AccountReader {
 
-    /** Entries a page. */
+    /** Entries per page. */
     public static final int PAGE = 25;
 
-    /** Newest entries that a series is made of: a bound on what one question costs, some ten milliseconds. */
+    /** Maximum number of recent entries in a series. It limits a query to some tens of milliseconds. */
     static final int MAX_STEPS = 5_000;
 
     private static final Pattern PLACE = Pattern.compile("[0-9]{1,18}");
@@ -45,7 +45,7 @@ public class AccountReader {
     /**
      * A page of an account's history, newest first.
      *
-     * @param after {@code next} of the page before, absent for the first page
+     * @param after {@code next} of the previous page, absent for the first page
      */
     public AccountHistoryInfo history(String address, @Nullable String after) {
         IndexCursor cursor = chain.cursor();
@@ -72,7 +72,7 @@ public class AccountReader {
         if (!PLACE.matcher(after).matches()) {
             throw ProblemException.badRequest(
                     "invalid-height",
-                    "after is `next` of the page before, which is a whole number, not " + Inputs.quote(after) + ".");
+                    "after must be the `next` value of the previous page, which is a whole number, not " + Inputs.quote(after) + ".");
         }
         return Long.parseLong(after);
     }
@@ -153,7 +153,7 @@ public class AccountReader {
         return new PointInfo(block.height(), block.header().timestampMillis(), balance);
     }
 
-    /** The first, the last, and of those between every so many. */
+    /** Keeps the first, the last and evenly spaced points between them. */
     static List<PointInfo> thinned(List<PointInfo> all, int points) {
         if (all.size() <= points) {
             return List.copyOf(all);

@@ -8,9 +8,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets administrative calls pass with the admin key, or from this machine where none is set, and through no proxy here; never
- * from a web page of another origin, nor over loopback under a name that is neither this machine's nor allowed, as a page has
- * it that made its own name point here.
+ * Authorises administrative calls by the admin key. If no key is set, it accepts only local calls without a proxy. It
+ * always rejects cross-origin requests, and loopback requests with an unknown host name (DNS rebinding).
  */
 @ApplicationScoped
 class AdminGuard {
@@ -21,7 +20,7 @@ class AdminGuard {
         this.settings = settings;
     }
 
-    /** Returns if the caller may; otherwise it is a problem. */
+    /** Throws a problem if the caller is not authorised. */
     void check(HttpServerRequest request) {
         check(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
     }
@@ -30,29 +29,28 @@ class AdminGuard {
         if (origin.lostPortAtProxy()) {
             throw ProblemException.forbidden(
                     "foreign-origin",
-                    "The proxy before the explorer dropped the port from the Host header, so the explorer's own page"
-                            + " looks like one of another origin. Let the proxy pass on the whole header (nginx:"
-                            + " proxy_set_header Host $http_host).");
+                    "A proxy dropped the port from the Host header, so the request appears to come from "
+                            + "another origin. Forward the whole header (nginx: proxy_set_header Host $http_host).");
         }
         if (origin.isOfForeignPage()) {
             throw ProblemException.forbidden(
                     "foreign-origin",
-                    "This call comes from a web page of another origin: open the explorer's own page. A proxy before"
-                            + " the explorer must pass the Host header on.");
+                    "This call comes from a web page of another origin: open the explorer's own page. A proxy"
+                            + " in front of the explorer must forward the Host header.");
         }
         if (origin.isUnderForeignName(settings.allowedHosts())) {
             throw ProblemException.forbidden(
                     "foreign-origin",
-                    "This call comes over loopback under a name that is not this machine's: call the explorer as"
-                            + " localhost, or add the name to rensa.explorer.allowed-hosts.");
+                    "The Host header of this local request names an unknown host: use localhost, or add the "
+                            + "name to rensa.explorer.allowed-hosts.");
         }
         if (settings.key().isPresent()) {
             requireKey(settings.key().get(), key);
         } else if (!origin.isOfThisMachine()) {
             throw ProblemException.forbidden(
                     "admin-key-required",
-                    "This call needs an admin key, and this explorer has none (rensa.explorer.admin-key): it answers on"
-                            + " the explorer's own machine only, and not through a proxy.");
+                    "This call needs an admin key, and this explorer has none (rensa.explorer.admin-key). "
+                            + "Without a key, it accepts this call only from its own machine, and not through a proxy.");
         }
     }
 

@@ -7,11 +7,11 @@ import java.util.Set;
  * Who may make administrative calls.
  *
  * @param key required of callers; without one only local callers are accepted
- * @param allowedHosts names beside this machine's own under which clients of this machine may call, in lower case
+ * @param allowedHosts additional host names that local clients may use, in lower case
  */
 public record AdminSettings(Optional<String> key, Set<String> allowedHosts) {
 
-    /** The key is nobody's to read. */
+    /** Omits the key, which is secret. */
     @Override
     public String toString() {
         return "AdminSettings[" + (key.isPresent() ? "with" : "without") + " a key]";

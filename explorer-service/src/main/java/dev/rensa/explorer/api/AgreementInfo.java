@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record AgreementInfo(
         String state, long sinceMillis, @Nullable CommonBlock lastCommon, long depth, List<BranchInfo> branches) {
 
-    /** A block by its names. */
+    /** Identifies a block. */
     public record CommonBlock(String hash, long height, long timestampMillis) {}
 
     /**

@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 
-/** Adds to the API's description what holds for every path alike: the form of names in paths, and which errors occur. */
+/** Adds the common path parameter formats and errors to the OpenAPI document. */
 @OpenApiFilter(value = OpenApiFilter.RunStage.BUILD, priority = ApiDetails.BEFORE_OTHERS)
 public final class ApiDetails implements OASFilter {
 
@@ -34,7 +34,7 @@ public final class ApiDetails implements OASFilter {
 
     private static final String KEY = "^[0-9a-f]{64}$";
 
-    /** What texts of a query are made of. */
+    /** Formats of query parameters. */
     private static final Map<String, String> PATTERNS = Map.of(
             "/api/address/{address}/history after", "^[0-9]{1,18}$",
             "/api/reorganisations after", "^[0-9]{1,18}-[0-9a-f]{64}$",
@@ -65,23 +65,23 @@ public final class ApiDetails implements OASFilter {
             operation.getParameters().forEach(parameter -> complete(path, parameter));
         }
         if (asks) {
-            fails(operation, 400, "A parameter, or the body, cannot be understood; the detail names it.");
+            fails(operation, 400, "A parameter or the body is invalid; `detail` says which.");
         }
         if (path.contains("{") && !path.endsWith("{address}")) {
-            fails(operation, 404, "Nothing of this name is known.");
+            fails(operation, 404, "The resource was not found.");
         }
         if (path.equals("/api/validators")) {
             fails(operation, 404, "Blocks are mined on this network: it has no validators.");
         }
         if (path.startsWith("/api/lab/story") && operation.getRequestBody() == null) {
-            fails(operation, 404, "No story was begun.");
+            fails(operation, 404, "No story has been started.");
         }
         boolean changes = method != PathItem.HttpMethod.GET;
         if (changes && !path.equals("/api/tx")) {
-            fails(operation, 403, "The caller may not give administrative orders.");
+            fails(operation, 403, "The caller may not use administrative operations.");
         }
         if (path.equals("/api/tx")) {
-            fails(operation, 409, "The node knows the transaction, or another one in its place.");
+            fails(operation, 409, "The node already has this transaction or a conflicting one.");
             fails(operation, 422, "The transaction violates a rule of the network.");
             fails(operation, 429, "The sender has too many waiting transactions.");
         }
@@ -93,10 +93,10 @@ public final class ApiDetails implements OASFilter {
         }
         if (operation.getRequestBody() != null) {
             fails(operation, 413, "The body is too large.");
-            fails(operation, 415, "The body is of a type that this path does not take.");
+            fails(operation, 415, "This path does not support the media type of the body.");
         }
-        fails(operation, 406, "The answer comes in no type that the header Accept names.");
-        fails(operation, 503, "No node answers, or the index does not: try again later.");
+        fails(operation, 406, "This path cannot respond with a media type in the Accept header.");
+        fails(operation, 503, "The nodes or the index are unavailable: try again later.");
     }
 
     private static void complete(String path, Parameter parameter) {

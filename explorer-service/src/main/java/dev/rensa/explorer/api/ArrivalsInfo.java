@@ -14,8 +14,8 @@ public record ArrivalsInfo(String hash, long height, List<Arrival> arrivals) {
     /**
      * A node and its time.
      *
-     * @param name what it calls itself; absent when it is not known any more
-     * @param timeMillis by this explorer's clock, about, milliseconds since 1970-01-01 UTC
+     * @param name its self-reported name; absent when it is not known any more
+     * @param timeMillis by this explorer's clock, approximately, milliseconds since 1970-01-01 UTC
      * @param delayMillis since the first node had it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,7 +3,7 @@ package dev.rensa.explorer.api;
 import java.util.List;
 
 /**
- * How an account's balance went.
+ * The balance history of an account.
  *
  * @param height the index's tip, at which the last point holds
  * @param whole whether it begins at block 0; otherwise with the oldest of the entries that were looked at

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param timestampMillis milliseconds since 1970-01-01 UTC
  * @param targetBits the compact target, eight hexadecimal digits
  * @param miner address of the account that receives subsidy and fees
- * @param work cumulative work up to and with this block, a decimal number
+ * @param work cumulative work up to and including this block, a decimal number
  * @param canonical whether it is on the chain with the most work
  * @param confirmations blocks from this one to the tip, itself included; 0 when it is not canonical
  * @param subsidy new coins, in mon

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a block stands.
+ * The status of a block.
  *
  * @param next hash of the canonical block above it; absent at the tip and off the canonical chain
  */

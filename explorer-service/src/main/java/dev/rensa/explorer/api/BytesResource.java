@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Esplora's paths to bytes, ids and proofs. What a hash names never changes, and is answered so. */
+/** Esplora's paths for bytes, ids and proofs. Content addressed by a hash is served as immutable. */
 @Path("/api")
 public class BytesResource {
 

@@ -12,7 +12,7 @@ final class Cached {
 
     private Cached() {}
 
-    /** An answer that never changes, because its name is a hash of it; the tag is that name. */
+    /** An immutable response, addressed by its hash. The hash is also the ETag. */
     static Response forEver(Request request, String name, Supplier<Object> answer) {
         EntityTag tag = new EntityTag(name);
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);
@@ -22,7 +22,7 @@ final class Cached {
                 .build();
     }
 
-    /** An answer that holds as long as the tip does: clients revalidate it. */
+    /** A response that is valid until the tip changes. Clients revalidate it. */
     static Response whileTip(Request request, String tip, Supplier<Object> answer) {
         EntityTag tag = new EntityTag(tip, true);
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);

@@ -101,6 +101,6 @@ class ChainBytes {
         TransactionId id = Inputs.transactionId(idText);
         Optional<IndexedTransaction> found = queries.transaction(id);
         return found.orElseThrow(() -> ProblemException.notFound(
-                "not-mined", "No block of the canonical chain holds a transaction " + id + "; it may still wait."));
+                "not-mined", "No block of the canonical chain holds a transaction " + id + "; it may still be pending."));
     }
 }

@@ -22,19 +22,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocks, transactions and accounts, for programs and pages alike. Every text is checked; what is wrong, unknown or not
- * there yet is a {@link ProblemException}.
+ * Reads blocks, transactions and accounts for the API and the pages. Invalid input, and unknown or unavailable data,
+ * cause a {@link ProblemException}.
  */
 @ApplicationScoped
 public class ChainReader {
 
-    /** Blocks a page, as Esplora has it. */
+    /** Blocks per page, as in Esplora. */
     public static final int BLOCKS_PAGE = 10;
 
-    /** Blocks a page of the web page: a screen. */
+    /** Blocks per page of the web page: a screen. */
     public static final int PAGE_BLOCKS = 25;
 
-    /** Transactions a page, as Esplora has it. */
+    /** Transactions per page, as in Esplora. */
     public static final int TRANSACTIONS_PAGE = 25;
 
     private final ChainQueries queries;
@@ -64,7 +64,7 @@ public class ChainReader {
         return queries.cursor().map(IndexCursor::genesis);
     }
 
-    /** Refuses what only networks with validators have. */
+    /** Rejects the request if the network has no validators. */
     void requireQuorum() {
         if (cursor().genesis().quorum().isEmpty()) {
             throw ProblemException.notFound(
@@ -94,7 +94,7 @@ public class ChainReader {
         return page(startHeight, PAGE_BLOCKS);
     }
 
-    /** Most bytes of transactions that a block of this network holds. */
+    /** Maximum number of bytes of transactions that a block of this network holds. */
     public int maxBlockBytes() {
         return cursor().genesis().maxBlockBytes();
     }
@@ -174,7 +174,7 @@ public class ChainReader {
                 .orElseThrow(() -> unknownTransaction(id));
     }
 
-    /** An account; one that nothing has happened to is all zeros. */
+    /** Returns an account. All values are zero if it has no activity. */
     public AccountInfo account(String address) {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
@@ -184,7 +184,7 @@ public class ChainReader {
     /**
      * A page of an account's mined transactions, newest first.
      *
-     * @param lastSeen id of the last one of the page before, absent for the first page
+     * @param lastSeen id of the last one of the previous page, absent for the first page
      */
     public List<TransactionInfo> transactionsOf(String address, @Nullable String lastSeen) {
         IndexCursor cursor = cursor();
@@ -201,8 +201,8 @@ public class ChainReader {
                 .filter(transaction -> transaction.concerns(key))
                 .orElseThrow(() -> ProblemException.notFound(
                         "unknown-transaction",
-                        "Transaction " + id + ", after which the page should begin, is not in this account's history;"
-                                + " a reorganisation may have taken it back. Begin at the first page."));
+                        "Transaction " + id + ", the page cursor, is not in this account's history; a reorganisation may have undone "
+                                + "it. Begin at the first page."));
     }
 
     /** The text of an address of this network, checked. */
@@ -265,6 +265,6 @@ public class ChainReader {
     }
 
     private static ProblemException unknownBlock(BlockHash hash) {
-        return ProblemException.notFound("unknown-block", "No node that was watched has a block " + hash + ".");
+        return ProblemException.notFound("unknown-block", "No monitored node has block " + hash + ".");
     }
 }

@@ -108,7 +108,7 @@ public class ChainResource {
         return chain.transaction(id);
     }
 
-    /** Where a transaction stands. */
+    /** The status of a transaction. */
     @GET
     @Path("tx/{id}/status")
     public TransactionInfo.TransactionStatus status(@PathParam("id") String id) {
@@ -129,7 +129,7 @@ public class ChainResource {
         return chain.transactionsOf(address, null);
     }
 
-    /** The next 25, after the last one of the page before. */
+    /** The next 25, after the last one of the previous page. */
     @GET
     @Path("address/{address}/txs/chain/{last}")
     public List<TransactionInfo> transactionsOf(@PathParam("address") String address, @PathParam("last") String last) {
@@ -137,9 +137,9 @@ public class ChainResource {
     }
 
     /**
-     * Transactions and rewards of an account, newest first, 25 a page.
+     * Transactions and rewards of an account, newest first, 25 per page.
      *
-     * @param after {@code next} of the page before
+     * @param after {@code next} of the previous page
      */
     @GET
     @Path("address/{address}/history")
@@ -149,7 +149,7 @@ public class ChainResource {
     }
 
     /**
-     * How an account's balance went, over its 5,000 newest transactions and rewards.
+     * The balance history of an account, over its 5,000 newest transactions and rewards.
      *
      * @param points most points of the series, 2 to 1,000
      */

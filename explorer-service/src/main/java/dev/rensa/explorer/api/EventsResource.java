@@ -35,12 +35,12 @@ public class EventsResource {
     }
 
     /**
-     * Server-sent events: {@code block} (the first node has it), {@code head} (a node has another one), {@code tip} (the index has advanced),
-     * {@code reorganisation}, {@code agreement} and {@code node}. A client that reconnects with {@code Last-Event-ID} gets what
-     * was missed, or a {@code gap}.
+     * Server-sent events: {@code block} (the first node has it), {@code head} (a node has another one), {@code tip}
+     * (the index has advanced), {@code reorganisation}, {@code agreement} and {@code node}. A client that reconnects
+     * with {@code Last-Event-ID} gets what was missed, or a {@code gap}.
      *
-     * <p>Two kinds more are told only to those who name them, and never again: {@code arrival} (one node has a block now) and
-     * {@code transaction} (one node admitted or mined a transaction; of many, some).
+     * <p>Two more types are sent only on request and are not replayed: {@code arrival} (one node has a block now) and
+     * {@code transaction} (one node admitted or mined a transaction; sampled under load).
      *
      * <p>Proxies are told not to hold events back ({@code X-Accel-Buffering}).
      *
@@ -50,7 +50,7 @@ public class EventsResource {
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @APIResponse(
             responseCode = "200",
-            description = "Events, until the client leaves",
+            description = "Events, until the client disconnects",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,
@@ -85,8 +85,8 @@ public class EventsResource {
         if (!TYPES.containsAll(wanted)) {
             throw ProblemException.badRequest(
                     "invalid-types",
-                    "types holds names of events: block, head, tip, reorganisation, agreement, node, arrival,"
-                            + " transaction.");
+                    "types must contain only these event names: block, head, tip, reorganisation, agreement, "
+                            + "node, arrival, transaction.");
         }
         return wanted;
     }

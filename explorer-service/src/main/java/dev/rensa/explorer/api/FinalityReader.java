@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** How blocks became final, and receipts for their transactions, for programs and pages alike. */
+/** How blocks became final, and receipts for their transactions, for the API and the pages. */
 @ApplicationScoped
 public class FinalityReader {
 
@@ -38,7 +38,7 @@ public class FinalityReader {
         this.history = history;
     }
 
-    /** How a block became final; a problem where blocks are mined, for block 0, and if no node tells. */
+    /** Returns how a block became final. Throws a problem on mined networks, for block 0, and if no node reports it. */
     public FinalityInfo finality(String hashText) {
         return find(chain.block(hashText))
                 .orElseThrow(() -> ProblemException.notFound(
@@ -102,7 +102,7 @@ public class FinalityReader {
             }
         }
         Optional<FinalityView> told = nodes.finality(hash);
-        // Without voters it may be told better later.
+        // A later response may include the missing voters.
         told.filter(view -> !view.voters().isEmpty()).ifPresent(view -> remember(hash, view));
         return told;
     }

@@ -21,7 +21,7 @@ import java.time.Instant;
 @ApplicationScoped
 class HistoryCsv {
 
-    /** Most rows of one table: what a spreadsheet takes. */
+    /** Maximum number of rows, within the limit of spreadsheets. */
     static final int MAX_ROWS = 1_000_000;
 
     private static final int PAGE = 1_000;
@@ -95,7 +95,7 @@ class HistoryCsv {
                 + "\r\n";
     }
 
-    /** A spreadsheet takes a field that begins like a formula for one: a leading apostrophe makes it text. */
+    /** A leading apostrophe prevents spreadsheets from evaluating a field as a formula. */
     static String quoted(String memo) {
         boolean formula = !memo.isEmpty() && "=+-@\t\r".indexOf(memo.charAt(0)) >= 0;
         return "\"" + (formula ? "'" : "") + memo.replace("\"", "\"\"") + "\"";

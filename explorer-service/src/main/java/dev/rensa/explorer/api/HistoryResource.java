@@ -30,7 +30,7 @@ public class HistoryResource {
     /**
      * Reorganisations of all nodes, newest first.
      *
-     * @param after {@code next} of the page before
+     * @param after {@code next} of the previous page
      * @param limit 1 to 100
      */
     @GET
@@ -74,7 +74,7 @@ public class HistoryResource {
     }
 
     /**
-     * The newest blocks as they went, in at most 60 groups.
+     * Statistics of the newest blocks over time, in at most 60 groups.
      *
      * @param blocks how many, 1 to 10,000
      */

@@ -7,7 +7,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import java.util.regex.Pattern;
 
-/** Reads what callers write; what cannot be read is refused with a sentence that says what is expected. */
+/** Parses client input. Errors state the expected format. */
 final class Inputs {
 
     /** Heights of up to 18 digits fit a long; at a block a second that lasts 30 billion years. */
@@ -48,7 +48,7 @@ final class Inputs {
     static int inRange(String name, int value, int least, int most) {
         if (value < least || value > most) {
             throw ProblemException.badRequest(
-                    "out-of-range", name + " is " + least + " to " + most + ", not " + value + ".");
+                    "out-of-range", name + " must be from " + least + " to " + most + ", not " + value + ".");
         }
         return value;
     }
@@ -64,7 +64,7 @@ final class Inputs {
         if (value < least || value > most) {
             throw ProblemException.badRequest(
                     "out-of-range",
-                    name + " is a whole number from " + least + " to " + most + ", not " + quote(text) + ".");
+                    name + " must be a whole number from " + least + " to " + most + ", not " + quote(text) + ".");
         }
         return value;
     }
@@ -74,7 +74,7 @@ final class Inputs {
         double value = SHARE.matcher(text).matches() ? Double.parseDouble(text) : -1;
         if (value < 0 || value > 1) {
             throw ProblemException.badRequest(
-                    "out-of-range", name + " is a number from 0 to 1, not " + quote(text) + ".");
+                    "out-of-range", name + " must be a number from 0 to 1, not " + quote(text) + ".");
         }
         return value;
     }
@@ -106,7 +106,7 @@ final class Inputs {
         return text;
     }
 
-    /** A piece of what the caller wrote, marked as such. */
+    /** Returns a quoted excerpt of the input. */
     static String quote(String text) {
         return "`" + (text.length() <= MAX_QUOTED ? text : text.substring(0, MAX_QUOTED) + "…") + "`";
     }

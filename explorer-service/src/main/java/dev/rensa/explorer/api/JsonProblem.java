@@ -33,7 +33,7 @@ final class JsonProblem {
                     .map(JsonMappingException.Reference::getFieldName)
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining("."));
-            return "The field " + Inputs.quote(field) + " has a value of another type than is expected" + place
+            return "The field " + Inputs.quote(field) + " has a value of the wrong type" + place
                     + "; /q/openapi lists the types.";
         }
         return "The body is not the JSON object that is expected here" + place + "; /q/openapi shows it.";

@@ -17,10 +17,10 @@ public record LabInfo(boolean present, List<LabNodeInfo> nodes) {
     /**
      * A node.
      *
-     * @param lab whether it has a lab; a node without one obeys nobody, but others can cut their links to it
+     * @param lab whether it has a lab; a node without one accepts no lab commands, but others can cut their links to it
      * @param links which of its links are disturbed; absent if it has no lab or did not answer
-     * @param behaviour of its validator: {@code honest}, {@code silent} or {@code two-faced}; absent if it has no lab, did not
-     *     answer or is no validator
+     * @param behaviour of its validator: {@code honest}, {@code silent} or {@code two-faced}; absent if it has no lab,
+     *     did not answer or is no validator
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record LabNodeInfo(

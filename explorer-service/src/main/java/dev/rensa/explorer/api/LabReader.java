@@ -22,11 +22,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The labs as they stand, for programs and pages alike, and the nodes that a request names. */
+/** The labs as they stand, for the API and the pages, and the nodes that a request names. */
 @ApplicationScoped
 public class LabReader {
 
-    /** Anybody may ask: the nodes are asked once in this time, however many do. */
+    /** The nodes are queried at most once in this interval, because any client can make this request. */
     private static final long FRESH_NANOS = 500_000_000;
 
     /** Links of one node that are shown: as many as a lab disturbs. */
@@ -63,8 +63,8 @@ public class LabReader {
     }
 
     /**
-     * All nodes, and what disturbs their links. While somebody asks the nodes, of which one may be slow to answer, others
-     * get the last answer, unless an order has been given since.
+     * Returns all nodes and their link faults. A node may be slow, so other callers get the cached result during a
+     * refresh, unless a command was sent since.
      */
     public LabInfo lab() {
         Answer known = latest;
@@ -109,7 +109,7 @@ public class LabReader {
         return answer.changes() == changes.get() && nanoClock.getAsLong() - answer.nanos() <= FRESH_NANOS;
     }
 
-    /** What was asked for before is not true any more. */
+    /** Invalidates the cached result. */
     void changed() {
         changes.incrementAndGet();
     }
@@ -139,7 +139,7 @@ public class LabReader {
                         .orElse(null));
     }
 
-    /** As a node tells them, which may be one of anybody's make. */
+    /** The data comes from a node, which may be any implementation. */
     private static @Nullable List<LinkFaultView> links(LabView lab) {
         return lab.links() == null
                 ? null
@@ -166,7 +166,7 @@ public class LabReader {
     /** The reachable nodes with these keys, each once. */
     List<NodeView> named(String field, @Nullable List<String> keys) {
         if (keys == null || keys.isEmpty()) {
-            throw ProblemException.badRequest("no-nodes", field + " names no node: it is a list of node keys.");
+            throw ProblemException.badRequest("no-nodes", field + " names no node: it must be a list of node keys.");
         }
         Map<String, NodeView> known =
                 orders.nodes().stream().collect(Collectors.toMap(NodeView::identity, Function.identity()));
@@ -176,7 +176,7 @@ public class LabReader {
             if (node == null) {
                 throw ProblemException.badRequest(
                         "unknown-node",
-                        field + " names a node that cannot be reached at present; /api/nodes lists the keys of all.");
+                        field + " names a node that cannot be reached at present; /api/nodes lists all node keys.");
             }
             named.add(node);
         }
@@ -188,7 +188,7 @@ public class LabReader {
         return named(field, key == null ? null : List.of(key)).getFirst();
     }
 
-    /** Two groups of which no node is in both. */
+    /** Two disjoint groups. */
     static void requireApart(List<NodeView> left, List<NodeView> right) {
         Set<String> keys = left.stream().map(NodeView::identity).collect(Collectors.toSet());
         if (right.stream().anyMatch(node -> keys.contains(node.identity()))) {
@@ -199,7 +199,7 @@ public class LabReader {
     /** Between each node of one group and each of the other, one of the two must have a lab. */
     static void requireLabs(List<NodeView> left, List<NodeView> right) {
         if (!left.stream().allMatch(LabOrders::hasLab) && !right.stream().allMatch(LabOrders::hasLab)) {
-            throw noLab("In both groups there are nodes without a lab, and the links between those cannot be cut");
+            throw noLab("Both groups contain nodes without a lab, and the links between those cannot be cut");
         }
     }
 

@@ -10,7 +10,7 @@ public final class LabRequests {
     private LabRequests() {}
 
     /**
-     * Part two groups of nodes.
+     * Partitions two groups of nodes.
      *
      * @param forSeconds after what time the cuts heal by themselves, 1 to 86,400; never when left out
      */
@@ -57,7 +57,7 @@ public final class LabRequests {
      *
      * @param action {@code start}, {@code stop} or {@code mine}
      * @param blocks how many {@code mine} is to find on each node, 1 to 20; 1 when left out
-     * @param forSeconds after what time miners go on by themselves that {@code stop} stops, 1 to 86,400; never when left out
+     * @param forSeconds time after which miners resume after {@code stop}, 1 to 86,400; never when left out
      */
     public record MiningRequest(
             @Schema(minItems = 1, required = true) @Nullable List<String> nodes,

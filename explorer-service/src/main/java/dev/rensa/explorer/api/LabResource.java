@@ -34,16 +34,16 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** Breaking the network and restoring it. What changes something is administrative. */
+/** Injects and removes network faults. Calls that change state are administrative. */
 @Path("/api/lab")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public class LabResource {
 
-    /** As the nodes have it. */
+    /** The same limit as on the nodes. */
     private static final long MAX_SECONDS = 86_400;
 
-    /** As the nodes have it. */
+    /** The same limit as on the nodes. */
     private static final int MAX_DELAY_MILLIS = 10_000;
 
     private final LabOrders orders;
@@ -67,7 +67,7 @@ public class LabResource {
      * What an attacker can do.
      *
      * @param share of all hashes, 0 to 1
-     * @param attackers keys of nodes, separated by commas, whose share is reckoned instead
+     * @param attackers keys of nodes, separated by commas, whose share is calculated instead
      */
     @GET
     @Path("odds")
@@ -84,7 +84,7 @@ public class LabResource {
         }
         if (given == null) {
             throw ProblemException.badRequest(
-                    "out-of-range", "share is a number from 0 to 1; or name nodes in attackers.");
+                    "out-of-range", "Set share to a number from 0 to 1, or list nodes in attackers.");
         }
         return OddsInfo.of(new HashShare(given, "given"));
     }
@@ -170,7 +170,7 @@ public class LabResource {
             case "start" -> LabNode::startMining;
             case "stop" -> node -> node.stopMining(Optional.ofNullable(mining.forSeconds()));
             case "mine" -> node -> node.mine(new MineRequest(null, blocks));
-            default -> throw ProblemException.badRequest("invalid-action", "action is `start`, `stop` or `mine`.");
+            default -> throw ProblemException.badRequest("invalid-action", "action must be `start`, `stop` or `mine`.");
         };
         return done(orders.giveAll(nodes, order), List.of());
     }
@@ -184,7 +184,7 @@ public class LabResource {
         NodeView node = reader.named("node", order.node());
         ValidatorBehaviour behaviour = ValidatorBehaviour.of(order.behaviour())
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "invalid-behaviour", "behaviour is `honest`, `silent` or `two-faced`."));
+                        "invalid-behaviour", "behaviour must be `honest`, `silent` or `two-faced`."));
         if (!LabOrders.hasLab(node)) {
             throw LabReader.noLab("This node has no lab");
         }
@@ -211,7 +211,7 @@ public class LabResource {
 
     static <T> T required(@Nullable T body) {
         if (body == null) {
-            throw ProblemException.badRequest("no-body", "The body is missing; /q/openapi shows what it holds.");
+            throw ProblemException.badRequest("no-body", "The body is missing; /q/openapi describes it.");
         }
         return body;
     }

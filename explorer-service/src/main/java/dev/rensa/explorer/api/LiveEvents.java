@@ -16,18 +16,18 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends events to all clients, and keeps the last ones for clients that come back. Publishing never waits: a client
- * that takes nothing is cut off, and comes back with the id of what it saw last.
+ * Sends events to all clients and keeps recent ones for reconnects. Publishing never blocks. A client that does not
+ * read is disconnected and resumes from its last event id.
  */
 public final class LiveEvents {
 
     /** Events kept for clients that come back: some minutes of a busy network. */
     static final int MAX_KEPT = 2_000;
 
-    /** Most clients at once. */
+    /** Maximum number of clients at once. */
     static final int MAX_CLIENTS = 512;
 
-    /** Events that may wait for one client; the whole of what is kept must fit. */
+    /** Queue size per client. It must hold all retained events. */
     private static final int MAX_WAITING = MAX_KEPT + 500;
 
     private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");
@@ -64,9 +64,9 @@ public final class LiveEvents {
     }
 
     /**
-     * Tells an event to everybody who wants its kind.
+     * Publishes an event to the subscribers of its type.
      *
-     * @return what was told, as JSON
+     * @return the event, as JSON
      */
     public synchronized String publish(String name, Object data) {
         Event event = new Event(epoch + "-" + ++number, name, text(data));
@@ -83,8 +83,8 @@ public final class LiveEvents {
     }
 
     /**
-     * Tells an event to those who asked for its kind by name, and to nobody who comes later: there may be many of them, and
-     * they would drive out of what is kept the few that a client must not miss.
+     * Sends an event only to clients that requested its type explicitly. These frequent events are not retained,
+     * because they would evict events that clients must not miss.
      */
     public synchronized void flash(String name, Object data) {
         if (clients.stream().noneMatch(client -> client.types().contains(name))) {
@@ -104,13 +104,13 @@ public final class LiveEvents {
         List.copyOf(clients).forEach(client -> client.emitter().emit(comment));
     }
 
-    /** Ends all streams, and at once each that is opened later: an open one would hold up the stop of the service. */
+    /** Ends all current and future streams, because an open stream would delay shutdown. */
     public synchronized void close() {
         closed = true;
         List.copyOf(clients).forEach(client -> client.emitter().complete());
     }
 
-    /** How many listen. */
+    /** Returns the number of listeners. */
     public synchronized int clientCount() {
         return clients.size();
     }
@@ -172,7 +172,7 @@ public final class LiveEvents {
         try {
             return json.writeValueAsString(data);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an event cannot be written", e);
+            throw new IllegalStateException("could not serialise an event", e);
         }
     }
 }

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** Turns what is seen of the network into events of the explorer's own stream. */
 public final class LiveNetwork implements ObservationListener, TreeListener {
 
-    /** Heads that are remembered so that each is told once; more nodes than are ever followed. */
+    /** Heads kept for deduplication. This exceeds the maximum number of followed nodes. */
     private static final int MAX_HEADS = 1_000;
 
     private final LiveEvents events;
     private final Recorder recorder;
     private final NodeDirectory directory;
 
-    /** The head that was told last, by node key. */
+    /** The head that was published last, by node key. */
     private final Map<String, String> heads = new ConcurrentHashMap<>();
 
     private volatile boolean split;
@@ -58,7 +58,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
      * A node has another head.
      *
      * @param node its key
-     * @param timeMillis when it took it, by this explorer's clock, about
+     * @param timeMillis when it took it, by this explorer's clock, approximately
      */
     public record HeadEvent(String node, long height, String hash, long timeMillis) {}
 
@@ -77,7 +77,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     public record TipEvent(long height, String hash) {}
 
     /**
-     * Where every node stands at a moment: replay begins there.
+     * The heads of all nodes at one time, where a replay starts.
      *
      * @param heads of the nodes that can be reached
      */
@@ -107,7 +107,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         tellHead(nodeKey, block.height(), block.hash().toHex(), millis);
     }
 
-    /** Nodes lag for a moment with every block: only that they are split, and are no more, is history. */
+    /** Nodes lag briefly after every block, so only the start and end of a split are recorded. */
     @Override
     public void agreementChanged(Agreement agreement) {
         String json = events.publish("agreement", AgreementInfo.of(agreement));
@@ -170,7 +170,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         tell("reorganisation", ReorganisationInfo.of(change));
     }
 
-    /** Notes where every node stands. */
+    /** Records the heads of all nodes. */
     public void keyframe(Agreement agreement) {
         List<NodeHead> now = directory.reachable().stream()
                 .flatMap(view -> view.report().stream())

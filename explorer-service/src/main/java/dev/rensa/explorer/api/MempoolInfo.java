@@ -3,7 +3,7 @@ package dev.rensa.explorer.api;
 import java.util.List;
 
 /**
- * What waits to be mined: the mempool of the node with the best chain, beside the size of every node's.
+ * The mempool of the node with the best chain, and the mempool size of every node.
  *
  * @param nodeKey the node whose mempool this is
  * @param count pending and queued together

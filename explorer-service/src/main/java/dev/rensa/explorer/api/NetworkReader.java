@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes, the tree of their recent blocks and their agreement, for programs and pages alike. */
+/** The nodes, the tree of their recent blocks and their agreement, for the API and the pages. */
 @ApplicationScoped
 public class NetworkReader {
 
@@ -81,7 +81,7 @@ public class NetworkReader {
         return tree(Integer.MAX_VALUE);
     }
 
-    /** Those of the newest so many heights alone: a page draws few, and of fifty nodes each block has fifty arrivals. */
+    /** Returns only the newest heights. A page draws few blocks, and each block has one arrival per node. */
     public TreeInfo tree(int heights) {
         TreeSnapshot snapshot = tree.snapshot();
         long lowest = snapshot.blocks().stream()
@@ -114,7 +114,7 @@ public class NetworkReader {
         return AgreementInfo.of(tree.agreement());
     }
 
-    /** What waits to be mined. */
+    /** Returns the mempool. */
     public MempoolInfo mempool() {
         NodeQueries.Answer<MempoolPage> answer = questions
                 .mempool()
@@ -142,12 +142,12 @@ public class NetworkReader {
                 page.transactions().stream().map(Views::told).toList());
     }
 
-    /** What to pay. */
+    /** Returns fee estimates. */
     public FeesView fees() {
         return questions.fees();
     }
 
-    /** The explorer itself. */
+    /** Returns the status of the explorer. */
     public StatusInfo status() {
         IndexProgress progress = indexer.progress();
         Optional<IndexCursor> cursor = queries.cursor();
@@ -166,7 +166,7 @@ public class NetworkReader {
                 System.currentTimeMillis());
     }
 
-    /** How far the index is. */
+    /** Returns the progress of the index. */
     public StatusInfo.IndexInfo index() {
         return index(
                 indexer.progress(), queries.cursor().map(IndexCursor::height).orElse(-1L));

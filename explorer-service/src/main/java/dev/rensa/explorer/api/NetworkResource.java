@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** What no explorer of one node can tell: every node's view, and how the views fit together. */
+/** Serves the view of each node and comparisons between the views. */
 @Path("/api")
 @Produces(MediaType.APPLICATION_JSON)
 public class NetworkResource {
@@ -69,7 +69,7 @@ public class NetworkResource {
         return network.agreement();
     }
 
-    /** What waits to be mined. */
+    /** Returns the mempool. */
     @GET
     @Path("mempool")
     public MempoolInfo mempool() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstSeenMillis its first answer to this explorer, milliseconds since 1970-01-01 UTC
  * @param lastSeenMillis its last answer
  * @param latencyMillis how long that answer took
- * @param clockOffsetMillis how far its clock is ahead of this explorer's, about
+ * @param clockOffsetMillis how far its clock is ahead of this explorer's, approximately
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeInfo(

@@ -18,7 +18,7 @@ class NodeNames {
         this.links = links;
     }
 
-    /** The names as they are now. A node's own word comes before that of its peers. */
+    /** Returns the current names. A node's own name takes precedence over names reported by peers. */
     Names now() {
         Map<String, String> names = links.names();
         directory

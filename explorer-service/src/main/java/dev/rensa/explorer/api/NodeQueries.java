@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class NodeQueries {
 
-    /** Most nodes that one request asks: a caller must not make the explorer ask a whole network. */
+    /** Maximum number of nodes that one request asks: a caller must not make the explorer ask a whole network. */
     private static final int MAX_ASKED = 4;
 
     /** Transactions of a mempool that are shown. */
     private static final int MEMPOOL_PAGE = 100;
 
-    /** Most that a node gives at once. */
+    /** The maximum page size of a node. */
     private static final int LONG_MEMPOOL_PAGE = 1_000;
 
     private final NodeDirectory directory;
@@ -51,7 +51,7 @@ public class NodeQueries {
         return firstAnswer(client -> client.transaction(id)).map(Answer::value);
     }
 
-    /** How a block became final: as a node with the votes for it tells, else as any does. */
+    /** Returns how a block became final. Prefers a node that has the votes. */
     Optional<FinalityView> finality(BlockHash hash) {
         List<FinalityView> withoutVotes = new ArrayList<>();
         return firstAnswer(client -> {
@@ -116,7 +116,7 @@ public class NodeQueries {
                 try {
                     answers.add(new Answer<>(node, client.explain(id)));
                 } catch (NodeTroubleException e) {
-                    // Its follower notices and says why.
+                    // The node's follower detects and reports the failure.
                 }
             });
         }
@@ -159,7 +159,7 @@ public class NodeQueries {
                     return Optional.of(new Answer<>(node, answer.get()));
                 }
             } catch (NodeTroubleException e) {
-                // Its follower notices and says why; the next node is asked.
+                // The node's follower detects and reports the failure. Try the next node.
             }
         }
         return Optional.empty();

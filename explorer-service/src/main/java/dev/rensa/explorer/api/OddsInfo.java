@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * What an attacker with a share of all hashes can do.
  *
  * @param share 0 to 1
- * @param basis {@code given}, {@code measured} by the nodes or reckoned from their {@code caps}
+ * @param basis {@code given}, {@code measured} by the nodes or calculated from their {@code caps}
  * @param majority whether every double spend succeeds in the end ("51 %")
  * @param confirmations probabilities by the number of confirmations that a merchant waits for
- * @param safeConfirmations fewest confirmations with a risk of a thousandth at most, by Rosenfeld; absent if no number is enough
- * @param selfishRevenue share of all rewards that selfish mining gets, by Eyal and Sirer, where the lower hash decides between
- *     two tips (γ = ½)
+ * @param safeConfirmations fewest confirmations with a risk of a thousandth at most, by Rosenfeld; absent if no number
+ *     is enough
+ * @param selfishRevenue share of all rewards that selfish mining gets, by Eyal and Sirer, where the lower hash decides
+ *     between two tips (γ = ½)
  * @param selfishThreshold the share from which that pays
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

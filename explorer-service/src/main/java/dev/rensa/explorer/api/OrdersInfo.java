@@ -4,7 +4,7 @@ import dev.rensa.explorer.lab.OrderReport;
 import java.util.List;
 
 /**
- * What became of an order.
+ * The result of a command.
  *
  * @param done whether every node did it
  * @param orders each node's report

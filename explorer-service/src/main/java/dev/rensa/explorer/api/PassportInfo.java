@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What became of a transaction, node by node.
  *
- * @param firstSeenMillis when the first node told of it, milliseconds since 1970-01-01 UTC; absent if none did
- * @param nodes who told of it, the first one first
+ * @param firstSeenMillis when the first node reported it, milliseconds since 1970-01-01 UTC; absent if none did
+ * @param nodes who reported it, the first one first
  * @param explanations why it is not mined, or where it is, by each of up to four nodes that were asked now
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,9 +26,9 @@ public record PassportInfo(
     /**
      * A stamp.
      *
-     * @param timeMillis by this explorer's clock, about
-     * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (its block was abandoned),
-     *     {@code replaced}, {@code expired} or {@code evicted}
+     * @param timeMillis by this explorer's clock, approximately
+     * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (its block was abandoned), {@code
+     *     replaced}, {@code expired} or {@code evicted}
      * @param code reason code, when it left without being mined
      * @param successor id of the transaction that took its nonce
      * @param block hash of the block that it is mined in

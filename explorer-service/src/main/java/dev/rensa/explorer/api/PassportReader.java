@@ -32,9 +32,8 @@ public class PassportReader {
     /** When each node admitted, mined, lost and dropped a transaction, with reasons; and what nodes say of it now. */
     public PassportInfo passport(String idText) {
         TransactionId id = Inputs.transactionId(idText);
-        // What is kept may lack the last second, and the book what came before the last start. What is kept may be
-        // another
-        // explorer's, so the same event may stand in both with different times.
+        // The store may lack the last second, and memory lacks events from before the last start. Another explorer may
+        // have written the store, so an event can appear in both with different times.
         List<Stamp> kept = history.stamps(id);
         List<Stamp> stamps = Stream.concat(
                         kept.stream(),

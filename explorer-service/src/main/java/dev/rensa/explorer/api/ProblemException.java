@@ -17,7 +17,7 @@ public final class ProblemException extends RuntimeException {
     private final String code;
     private final String detail;
 
-    /** No stack trace: anybody can ask for what is not there. */
+    /** Has no stack trace, because any client can cause this exception. */
     private ProblemException(int status, String code, String detail) {
         super(detail, null, false, false);
         this.status = status;
@@ -40,7 +40,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(NOT_FOUND, code, detail);
     }
 
-    /** It does not fit what is so at present; {@code detail} says what. */
+    /** The request conflicts with the current state; {@code detail} says how. */
     static ProblemException conflict(String code, String detail) {
         return new ProblemException(CONFLICT, code, detail);
     }
@@ -50,12 +50,11 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(UNAVAILABLE, code, detail);
     }
 
-    /** What a node answered, in its own words. */
+    /** Passes on a node's error unchanged. */
     static ProblemException of(Problem problem) {
         return new ProblemException(problem.status(), problem.code(), String.valueOf(problem.detail()));
     }
 
-    /** The document. */
     public Problem problem() {
         return Problem.of(status, code, detail);
     }

@@ -13,7 +13,7 @@ import java.util.Locale;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Every error leaves as a problem document. */
+/** Maps every error to a problem document. */
 public final class ProblemMapper {
 
     private static final Logger LOG = Logger.getLogger(ProblemMapper.class);
@@ -26,7 +26,7 @@ public final class ProblemMapper {
         this.routes = routes;
     }
 
-    /** What the explorer itself refuses. */
+    /** Maps requests that the explorer rejects. */
     @ServerExceptionMapper
     public Response refused(ProblemException refused) {
         return answer(refused.problem());
@@ -44,7 +44,7 @@ public final class ProblemMapper {
         return answer(JsonProblem.of(refused));
     }
 
-    /** What the framework refuses before the explorer is asked. */
+    /** Maps requests that the framework rejects before they reach a resource. */
     @ServerExceptionMapper
     public Response refused(WebApplicationException refused, ContainerRequestContext request) {
         if (refused.getCause() instanceof JsonProcessingException json) {
@@ -60,8 +60,8 @@ public final class ProblemMapper {
                 yield answer(Problem.of(
                         status,
                         "not-acceptable",
-                        "This path has no answer of the type that the Accept header asks for"
-                                + (given.isEmpty() ? "." : ": it answers " + String.join(" or ", given) + ".")));
+                        "This path cannot respond with a media type in the Accept header"
+                                + (given.isEmpty() ? "." : ": it returns " + String.join(" or ", given) + ".")));
             }
             case 415 -> unsupported(path, request);
             default -> {
@@ -74,12 +74,12 @@ public final class ProblemMapper {
     }
 
     private static Response notFound() {
-        return answer(Problem.of(404, "not-found", "There is nothing at this path; /q/openapi lists what there is."));
+        return answer(Problem.of(404, "not-found", "This path does not exist; /q/openapi lists all paths."));
     }
 
     private Response notAllowed(String path) {
         String methods = String.join(", ", routes.methods(path));
-        Problem problem = Problem.of(405, "method-not-allowed", "This path has the methods " + methods + ".");
+        Problem problem = Problem.of(405, "method-not-allowed", "This path supports the methods " + methods + ".");
         return Response.fromResponse(answer(problem))
                 .header(HttpHeaders.ALLOW, methods)
                 .build();
@@ -94,7 +94,7 @@ public final class ProblemMapper {
                 .build();
     }
 
-    /** Our own database. */
+    /** Maps failures of the explorer's database. */
     @ServerExceptionMapper
     public Response failed(IndexStoreException failed) {
         LOG.error("A request could not be answered", failed);
@@ -102,7 +102,7 @@ public final class ProblemMapper {
                 UNAVAILABLE, "index-unavailable", "The explorer's database does not answer; its log says why."));
     }
 
-    /** A mistake of ours: told apart from the caller's, and logged with its trace. */
+    /** Maps internal errors, separately from client errors, and logs the stack trace. */
     @ServerExceptionMapper
     public Response failed(RuntimeException failed) {
         LOG.error("Internal error while handling a request", failed);

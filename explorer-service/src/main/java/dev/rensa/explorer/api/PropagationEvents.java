@@ -9,7 +9,7 @@ import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import org.jspecify.annotations.Nullable;
 
-/** Tells of blocks and transactions on their way from node to node, to those who watch them travel. */
+/** Publishes the propagation of blocks and transactions between nodes to subscribers. */
 public final class PropagationEvents implements ObservationListener {
 
     private static final int KEY_CHARACTERS = 64;
@@ -25,7 +25,7 @@ public final class PropagationEvents implements ObservationListener {
      * A node has a block now.
      *
      * @param from key of the peer that sent it, absent when the node mined it, or when that is not known
-     * @param timeMillis when, by this explorer's clock, about
+     * @param timeMillis when, by this explorer's clock, approximately
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ArrivalEvent(
@@ -83,7 +83,7 @@ public final class PropagationEvents implements ObservationListener {
         }
     }
 
-    /** What nodes tell is not checked yet: hashes, ids and keys have one length. */
+    /** Node data is not validated yet. Hashes, ids and keys all have the same length. */
     private static boolean isKey(@Nullable String text) {
         return text != null && text.length() == KEY_CHARACTERS;
     }

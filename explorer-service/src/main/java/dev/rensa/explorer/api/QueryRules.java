@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
-/** What holds for every query, whichever path it is for: each parameter is given once, and with a value. */
+/** Requires every query parameter to appear at most once and to have a value. */
 public final class QueryRules {
 
-    /** Parameters of the API and the pages. Others mean nothing here, so whatever they hold is passed over. */
+    /** Parameters of the API and the pages. All others are ignored. */
     private static final Set<String> NAMES = Set.of(
             "after",
             "attackers",
@@ -27,7 +27,10 @@ public final class QueryRules {
             "to",
             "types");
 
-    /** Refuses what the framework would guess: it takes the first of several values, and the default for an empty one. */
+    /**
+     * Rejects ambiguous parameters. The framework would use the first of several values, and the default for an empty
+     * one.
+     */
     @ServerRequestFilter
     public void check(UriInfo uri) {
         if (isApi(uri)) {
@@ -57,7 +60,7 @@ public final class QueryRules {
             return Optional.of(ProblemException.badRequest(
                     "repeated-parameter", name + " is given more than once: give it once."));
         }
-        // The search says itself what it wants.
+        // The search has its own error message.
         return parameter.getValue().getFirst().isEmpty() && !name.equals("q")
                 ? Optional.of(ProblemException.badRequest(
                         "empty-parameter", name + " is empty: give it a value, or leave it out."))

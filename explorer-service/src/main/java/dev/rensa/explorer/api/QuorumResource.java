@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
-/** Validators, final blocks and receipts. Only quorum networks have them; the genesis has every network. */
+/** Validators, final blocks and receipts of quorum networks, and the genesis of any network. */
 @Path("/api")
 @Produces(MediaType.APPLICATION_JSON)
 public class QuorumResource {
@@ -28,7 +28,7 @@ public class QuorumResource {
         this.chain = chain;
     }
 
-    /** Who decides about blocks, and how each takes part, by all nodes together. */
+    /** The validators and their participation, merged from all nodes. */
     @GET
     @Path("validators")
     public ValidatorsInfo validators() {

@@ -26,7 +26,7 @@ public class ReorganisationReader {
     /**
      * A page, newest first.
      *
-     * @param after {@code next} of the page before
+     * @param after {@code next} of the previous page
      * @param limit 1 to 100
      */
     public ReorganisationInfo.Page page(@Nullable String after, int limit) {
@@ -35,7 +35,7 @@ public class ReorganisationReader {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest("invalid-cursor", "after is the `next` value of the page before.");
+                throw ProblemException.badRequest("invalid-cursor", "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             node = cursor.group(2);

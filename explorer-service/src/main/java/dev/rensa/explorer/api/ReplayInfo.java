@@ -8,10 +8,12 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened within a time, in the order in which it was told.
+ * The events of a time range, in publication order.
  *
- * @param heldFromMillis when the oldest event that is kept was told, milliseconds since 1970-01-01 UTC; absent when none is
- * @param start where every node stood before the first of these events, on the first page; absent when that was not noted
+ * @param heldFromMillis when the oldest event that is kept was published, milliseconds since 1970-01-01 UTC; absent
+ *     when none is
+ * @param start where every node stood before the first of these events, on the first page; absent when that was not
+ *     noted
  * @param next {@code after} of the next page; absent on the last one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,9 +28,9 @@ public record ReplayInfo(
     /**
      * An event.
      *
-     * @param timeMillis when it was told
-     * @param name {@code block}, {@code head}, {@code reorganisation}, {@code agreement} (only of splits and their ends) or
-     *     {@code node}; {@code heads} is the name of the start
+     * @param timeMillis when it was published
+     * @param name {@code block}, {@code head}, {@code reorganisation}, {@code agreement} (only of splits and their
+     *     ends) or {@code node}; {@code heads} is the name of the start
      * @param data as {@code /api/events} tells it; of the start: {@code heads} and {@code agreement}
      */
     public record ReplayEvent(

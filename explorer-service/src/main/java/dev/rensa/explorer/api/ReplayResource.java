@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** What was seen and when, as far as it is kept. */
+/** Serves the recorded history of events. */
 @Path("/api")
 @Produces(MediaType.APPLICATION_JSON)
 public class ReplayResource {
@@ -54,12 +54,12 @@ public class ReplayResource {
     }
 
     /**
-     * The events between two times, in the order in which they were told. The first page begins with where every node
-     * stood, and with all events since then.
+     * The events between two times, in publication order. The first page starts with a snapshot of all heads and the
+     * events since that snapshot.
      *
      * @param from milliseconds since 1970-01-01 UTC; an hour ago if absent
      * @param to included; now if absent
-     * @param after {@code next} of the page before
+     * @param after {@code next} of the previous page
      * @param limit 1 to 2,000
      */
     @GET
@@ -90,7 +90,7 @@ public class ReplayResource {
         long begin = from == null ? Math.max(0, end - HOUR_MILLIS) : Inputs.whole("from", from, 0, LAST_MILLIS);
         if (begin > end) {
             throw ProblemException.badRequest(
-                    "out-of-range", "from is 0 to `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
+                    "out-of-range", "from must be between 0 and `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
         }
         BlockHash network = chain.cursor().network();
         Optional<PublishedEvent> start = after == null ? history.keyframe(network, begin) : Optional.empty();
@@ -99,7 +99,7 @@ public class ReplayResource {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest("invalid-cursor", "after is the `next` value of the page before.");
+                throw ProblemException.badRequest("invalid-cursor", "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));
@@ -131,8 +131,8 @@ public class ReplayResource {
                 .or(() -> history.block(chain.cursor().network(), hash))
                 .orElseThrow(() -> ProblemException.notFound(
                         "unknown-block",
-                        "It is not known when nodes had block " + hash
-                                + ": none was watched then, or it is too long ago."));
+                        "No arrival times are recorded for block " + hash
+                                + ": no node was monitored at that time, or the block is too old."));
         Map<String, String> names = new HashMap<>();
         directory
                 .views()

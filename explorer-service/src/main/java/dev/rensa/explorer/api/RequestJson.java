@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes numbers and truth values only as JSON writes them: `"60"`, `1.9` and `1` for `true` are refused instead of converted. A
- * misspelt field of a request is refused too, for an order without its end would stand for ever. In what nodes answer, fields that
- * are not known are passed over: they may be newer.
+ * Disables coercion of numbers and booleans: `"60"`, `1.9` and `1` for `true` are rejected. Unknown request fields are
+ * rejected too, because a misspelt duration would make a command permanent. Unknown fields in node responses are
+ * ignored, because nodes may be newer.
  */
 @Singleton
 class RequestJson implements ObjectMapperCustomizer {

@@ -27,7 +27,7 @@ class Routes {
     private final OpenApiDocumentService document;
     private final ObjectMapper json;
 
-    /** Read at the first question; two threads that read it at once read the same. */
+    /** Loaded on first use. Concurrent loads give the same result. */
     private volatile @Nullable List<Route> routes;
 
     /** @param operations the description of each by its method */
@@ -43,7 +43,7 @@ class Routes {
         return !operations(path).isEmpty();
     }
 
-    /** The methods of a path, in the order of the alphabet. Whatever is not the API's is a page, and only read. */
+    /** The methods of a path, in alphabetical order. Paths outside the API are read-only pages. */
     Set<String> methods(String path) {
         Set<String> methods = new TreeSet<>(operations(path).keySet());
         if (methods.isEmpty() || methods.contains("GET")) {
@@ -103,7 +103,7 @@ class Routes {
             });
             return List.copyOf(found);
         } catch (IOException e) {
-            throw new UncheckedIOException("the API's own description cannot be read", e);
+            throw new UncheckedIOException("could not read the OpenAPI document", e);
         }
     }
 

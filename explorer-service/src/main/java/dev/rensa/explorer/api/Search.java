@@ -32,7 +32,7 @@ public class Search {
     /** Longest query: an address has 90 characters at most, and people paste blanks around it. */
     static final int MAX_QUERY_CHARACTERS = 200;
 
-    /** Hexadecimal digits from which on a prefix is looked up: shorter ones find a part of everything. */
+    /** Minimum length of a hexadecimal prefix. Shorter prefixes match too much. */
     private static final int MIN_PREFIX_DIGITS = 4;
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{" + MIN_PREFIX_DIGITS + ",64}");
@@ -79,7 +79,7 @@ public class Search {
         if (query.isEmpty()) {
             throw ProblemException.badRequest(
                     "empty-query",
-                    "Say what to look for: ?q= with a height, a hash, an id, an address or a node's name.");
+                    "The query is missing: set ?q= to a height, a hash, an id, an address or a node's name.");
         }
         if (query.length() > MAX_QUERY_CHARACTERS) {
             throw ProblemException.badRequest(

@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Figures of the newest blocks as they went, for charts. */
+/** Time series of the newest blocks, for charts. */
 @ApplicationScoped
 public class Series {
 
-    /** Most points of a series: more than that no chart of usual width can tell apart. */
+    /** Maximum number of points. A chart of normal width cannot show more. */
     static final int MAX_POINTS = 60;
 
     private final ChainQueries queries;
@@ -58,7 +58,7 @@ public class Series {
             List<IndexedBlock> blocks, int begin, int end, TreeSnapshot snapshot, Set<BlockHash> abandoned) {
         List<IndexedBlock> group = blocks.subList(begin, end);
         IndexedBlock newest = group.getLast();
-        // Block 0 was found by nobody: its time is that of the genesis file.
+        // Block 0 was not mined. Its time comes from the genesis file.
         boolean timed = begin > 0 && blocks.get(begin - 1).height() > 0;
         long span = timed
                 ? newest.header().timestampMillis()

@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Chooses the transactions whose way through the network is told: of a busy network, a few a second, but of each of these the
- * way to every node. More than that nobody could see.
+ * Samples the transactions whose propagation is published. Viewers can follow only a few per second. Each sampled
+ * transaction is reported for every node.
  */
 final class ShownTransactions {
 
-    /** Transactions that begin their way a second. */
+    /** Transactions sampled per second. */
     static final int A_SECOND = 10;
 
     /** Chosen ones that are remembered: those of the last minute. */
@@ -27,7 +27,7 @@ final class ShownTransactions {
         this.windowNanos = nanoClock.getAsLong();
     }
 
-    /** Whether this one is told of; once it is, it stays so. */
+    /** Whether this transaction is sampled. A sampled transaction stays sampled. */
     synchronized boolean isShown(String id) {
         if (chosen.containsKey(id)) {
             return true;

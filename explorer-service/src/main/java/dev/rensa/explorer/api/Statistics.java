@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Statistics {
 
-    /** Most blocks that one question reads: at 5 s a block, fourteen hours. */
+    /** Maximum number of blocks that one question reads: at 5 s a block, fourteen hours. */
     static final int MAX_BLOCKS = 10_000;
 
     private static final int MAX_MINERS = 100;
@@ -45,7 +45,7 @@ public class Statistics {
         List<IndexedBlock> blocks = queries.blocksDown(chain.cursor().height(), count);
         IndexedBlock newest = blocks.getFirst();
         IndexedBlock oldest = blocks.getLast();
-        // Block 0 was found by nobody: its time is that of the genesis file, which may be years older than the network.
+        // Block 0 was not mined. Its time comes from the genesis file, which may be years older than the network.
         List<IndexedBlock> found =
                 blocks.stream().filter(block -> block.height() > 0).toList();
         int intervals = Math.max(0, found.size() - 1);

@@ -38,8 +38,8 @@ public record StatusInfo(
      * @param lag blocks that are missing
      * @param progress share of the chain that is indexed, 0 to 1; 0 before a node has answered
      * @param transactionsPerSecond indexed lately while catching up, otherwise 0
-     * @param remainingSeconds until it has caught up at that speed, −1 where that says nothing
-     * @param detail a sentence for people
+     * @param remainingSeconds until it has caught up at that speed, −1 if unknown
+     * @param detail a human-readable message
      */
     public record IndexInfo(
             String state,

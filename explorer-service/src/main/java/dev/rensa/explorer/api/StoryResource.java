@@ -47,10 +47,10 @@ public class StoryResource {
     @GET
     public StoryView story() {
         return book.view()
-                .orElseThrow(() -> ProblemException.notFound("no-story", "No story was begun since the start."));
+                .orElseThrow(() -> ProblemException.notFound("no-story", "No story has been started since the explorer started."));
     }
 
-    /** Begins a story, of which nothing happens yet. An administrative call. */
+    /** Creates a story without running a step. An administrative call. */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public StoryView begin(@Nullable StoryRequest wish, @Context HttpServerRequest request) {

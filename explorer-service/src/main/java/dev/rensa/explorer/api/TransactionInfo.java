@@ -26,10 +26,11 @@ public record TransactionInfo(
         TransactionStatus status) {
 
     /**
-     * Where a transaction stands.
+     * The status of a transaction.
      *
      * @param confirmed whether the best chain holds it
-     * @param state {@code mined}, {@code orphaned} (only an abandoned block holds it), {@code pending} or {@code queued}
+     * @param state {@code mined}, {@code orphaned} (only an abandoned block holds it), {@code pending} or {@code
+     *     queued}
      * @param block hash of the block that holds it
      * @param height height of that block
      * @param index position in that block, from 0

@@ -39,6 +39,6 @@ public record TreeInfo(long lowestHeight, @Nullable String best, List<TreeBlockI
             @Nullable String firstSeenBy,
             Map<String, Long> arrivals) {}
 
-    /** A node and what it calls itself. */
+    /** A node and its self-reported name. */
     public record NodeName(String nodeKey, String name) {}
 }

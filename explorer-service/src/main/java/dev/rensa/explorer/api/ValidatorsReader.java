@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The validators, for programs and pages alike. */
+/** The validators, for the API and the pages. */
 @ApplicationScoped
 public class ValidatorsReader {
 

@@ -178,7 +178,7 @@ final class Views {
     }
 
     private long confirmations(long height) {
-        // A block may be indexed between two readings; it is never less than confirmed once.
+        // A block may be indexed between two reads, so report at least one confirmation.
         return Math.max(1, cursor.height() - height + 1);
     }
 }

@@ -18,12 +18,12 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 
-/** What waits to be mined, what to pay, and handing a transaction over: answered by the node with the best chain. */
+/** Serves the mempool, fee estimates and transaction submission through the node with the best chain. */
 @Path("/api")
 @Produces(MediaType.APPLICATION_JSON)
 public class WaitingResource {
 
-    /** Newest transactions that are told, as Esplora has it. */
+    /** Number of recent transactions returned, as in Esplora. */
     private static final int RECENT = 10;
 
     private final NodeQueries nodes;
@@ -34,7 +34,7 @@ public class WaitingResource {
         this.chain = chain;
     }
 
-    /** Ids of what waits, highest fee a byte first; the first 1,000. */
+    /** Ids of the first 1,000 waiting transactions, highest fee rate first. */
     @GET
     @Path("mempool/txids")
     public List<String> ids() {
@@ -66,7 +66,7 @@ public class WaitingResource {
         return estimates;
     }
 
-    /** Hands a signed transaction, its canonical bytes in hexadecimal, to a node; answers its id as plain text. */
+    /** Submits a signed transaction, given as canonical bytes in hexadecimal. Returns its id as plain text. */
     @POST
     @Path("tx")
     @Consumes(MediaType.TEXT_PLAIN)
@@ -95,7 +95,7 @@ public class WaitingResource {
                     e.rejection().reason().code(), "The transaction is malformed: " + e.getMessage() + ".");
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
-                    "malformed", "A transaction is written as its canonical bytes in hexadecimal digits.");
+                    "malformed", "Send the transaction as its canonical bytes in hexadecimal digits.");
         }
     }
 }

@@ -29,7 +29,7 @@ final class DataFolder implements AutoCloseable {
         return folder.toString();
     }
 
-    /** Makes the folder when it is not there, and keeps other processes from it until it is closed, or this one ends. */
+    /** Creates the directory if it is missing, and locks it until it is closed or the process ends. */
     void take() {
         try {
             Files.createDirectories(folder);
@@ -44,14 +44,14 @@ final class DataFolder implements AutoCloseable {
             }
             held = taken;
         } catch (OverlappingFileLockException e) {
-            LOG.debugf("This process holds %s already", folder);
+            LOG.debugf("This process has already locked %s", folder);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "The data folder " + folder + " cannot be used; rensa.explorer.data-dir names another one.", e);
+                    "The data folder " + folder + " cannot be used; set rensa.explorer.data-dir to another one.", e);
         }
     }
 
-    /** Gives it back: a service may start again within its process. */
+    /** Releases the lock, because the service may restart within the same process. */
     @Override
     public void close() {
         FileLock taken = held;

@@ -23,7 +23,7 @@ public interface ExplorerConfig {
      */
     Optional<List<String>> dnsNames();
 
-    /** Where the SQLite file lies; made if it is not there. Only one explorer may use it. */
+    /** Directory of the SQLite file, created if it is missing. Only one explorer may use it. */
     Path dataDir();
 
     Postgresql postgresql();
@@ -46,19 +46,19 @@ public interface ExplorerConfig {
     }
 
     /**
-     * With PostgreSQL: how long the explorer that writes may be silent before another one takes that over, at least 2 s.
-     * Longer than any pause of a process that lives.
+     * With PostgreSQL: how long the writing explorer may be unresponsive before another one takes over, at least 2 s.
+     * It must exceed any pause of a healthy process.
      */
     @WithDefault("10s")
     Duration lease();
 
     /**
-     * Key that administrative calls must bear in the header {@code X-Rensa-Admin-Key}; without one they answer on the
-     * explorer's own machine alone.
+     * Key that administrative calls must send in the header {@code X-Rensa-Admin-Key}. Without one, only local calls
+     * are accepted.
      */
     Optional<String> adminKey();
 
-    /** Names beside this machine's own under which a proxy on it passes administrative calls on. */
+    /** Additional host names under which a local proxy forwards administrative calls. */
     Optional<Set<String>> allowedHosts();
 
     Lab lab();
@@ -66,7 +66,9 @@ public interface ExplorerConfig {
     /** Breaking the network on purpose, where nodes have a lab. */
     interface Lab {
 
-        /** The nodes' admin key, which the lab's orders bring; without one nodes obey only an explorer on their own machine. */
+        /**
+         * The nodes' admin key, sent with lab commands. Without one, nodes accept commands only from their own machine.
+         */
         Optional<String> nodeAdminKey();
     }
 
@@ -77,17 +79,17 @@ public interface ExplorerConfig {
     Optional<URI> walletUrl();
 
     /**
-     * Transactions of which it is remembered what became of them on each node, 0 to 1,000,000; about 1 KiB each with three
-     * nodes. 0: nodes are not asked to tell of transactions at all.
+     * Number of transactions whose history on each node is kept, 0 to 1,000,000. Each takes about 1 KiB with three
+     * nodes. 0 disables transaction events from nodes.
      */
     @WithDefault("20000")
     int passports();
 
-    /** How long it is kept what was seen and when, 1 minute to 60 days: events, blocks of all branches, passports. */
+    /** Retention time of events, blocks of all branches and passports, 1 minute to 60 days. */
     @WithDefault("24h")
     Duration history();
 
-    /** Most rows of each of these kinds, 1,000 to 10,000,000; a row takes about half a KiB. */
+    /** Maximum number of rows of each of these kinds, 1,000 to 10,000,000; a row takes about half a KiB. */
     @WithDefault("200000")
     long historyEntries();
 

@@ -22,9 +22,8 @@ import org.eclipse.microprofile.health.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Live: the index's thread takes its steps, also those that fail: a restart does not repair a database. Ready: the database
- * answers and takes what is written (a full disk does not), and at least one node answers, for without one there is nothing new
- * to show.
+ * Liveness requires the index thread to run steps. Failed steps count, because a restart does not repair a database.
+ * Readiness requires a writable database (the disk is not full) and a reachable node as the source of new data.
  */
 @Dependent
 class Health {

@@ -7,7 +7,7 @@ import dev.rensa.explorer.tree.TreeKeeper;
 import jakarta.inject.Singleton;
 import org.jboss.logging.Logger;
 
-/** Brings what was seen to the database, and takes what is too old from there; a database that fails is told of once. */
+/** Writes history to the database and deletes expired entries. A database failure is logged once. */
 @Singleton
 class HistoryKeeper {
 
@@ -28,7 +28,7 @@ class HistoryKeeper {
         attempt(recorder::write);
     }
 
-    /** All that waits, for a stop. */
+    /** Flushes all buffered history at shutdown. */
     synchronized void writeAll() {
         attempt(recorder::writeAll);
     }

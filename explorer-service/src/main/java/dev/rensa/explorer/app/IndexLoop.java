@@ -20,13 +20,13 @@ class IndexLoop implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(IndexLoop.class);
 
-    /** How long a new head may wait: less than a person notices, and looking costs three primary-key reads. */
+    /** Polling interval for a new head. Users do not notice this delay, and a poll costs three primary-key reads. */
     private static final long LOOK_EVERY_MILLIS = 200;
 
-    /** How long a stop waits for the batch under way; one that takes longer is left to the database to undo. */
+    /** How long shutdown waits for the current batch. The database rolls back a batch that takes longer. */
     private static final long STOP_SECONDS = 5;
 
-    /** A step of the deepest reorganisation takes a minute; longer than this, only a thread that hangs. */
+    /** The deepest reorganisation takes a minute. A step that exceeds this limit indicates a hung thread. */
     private static final long LONGEST_STEP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final ChainIndexer indexer;
@@ -35,13 +35,13 @@ class IndexLoop implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("index").daemon().factory());
 
-    /** Touched by the thread alone. */
+    /** Owned by the index thread. */
     private @Nullable BlockHash told;
 
-    /** Touched by the thread alone. */
+    /** Owned by the index thread. */
     private boolean failing;
 
-    /** Touched by the thread alone. */
+    /** Owned by the index thread. */
     private boolean hindered;
 
     private volatile long turnedNanos = System.nanoTime();
@@ -71,7 +71,7 @@ class IndexLoop implements AutoCloseable {
             }
             warnIfHindered();
         } catch (RuntimeException | Error e) {
-            // Once: a database that is away is asked five times a second.
+            // Log once, because an unavailable database is retried five times per second.
             if (!failing) {
                 LOG.error("Indexing failed and will be retried", e);
                 failing = true;
@@ -79,7 +79,7 @@ class IndexLoop implements AutoCloseable {
         }
     }
 
-    /** Once, and again only after the index has moved: the node is asked five times a second. */
+    /** Log once until the index advances, because the node is polled five times per second. */
     private void warnIfHindered() {
         Optional<String> obstacle = indexer.obstacle();
         IndexProgress progress = indexer.progress();
@@ -93,7 +93,7 @@ class IndexLoop implements AutoCloseable {
         }
     }
 
-    /** Whether steps are taken; one that fails is a step too. */
+    /** Whether the loop is running steps, including failed ones. */
     boolean isAlive() {
         return System.nanoTime() - turnedNanos < LONGEST_STEP_NANOS;
     }

@@ -21,7 +21,7 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import org.jboss.logging.Logger;
 
-/** Starts and stops the service, and beats its time. */
+/** Starts and stops the service, and runs its periodic jobs. */
 @Singleton
 class Lifecycle {
 
@@ -72,7 +72,7 @@ class Lifecycle {
                         : config.dataDir().toAbsolutePath());
     }
 
-    /** First of all: then running requests are waited for, and a stream would outlast every wait. */
+    /** Runs first, because shutdown then waits for running requests and a stream would never end. */
     void endStreams(@Observes ShutdownDelayInitiatedEvent event) {
         events.get().close();
     }
@@ -87,7 +87,7 @@ class Lifecycle {
         watch.get().close();
     }
 
-    /** Nobody would be left who heals the links and lets the miners go on. Quarkus has closed all HTTP clients by now. */
+    /** Restores the links and miners before the explorer exits. Quarkus has closed all HTTP clients by now. */
     private void endStory() {
         try {
             orders.get().reconnect();
@@ -146,7 +146,7 @@ class Lifecycle {
         events.get().keepAlive();
     }
 
-    /** The scheduler may beat before the start is through, and after the end. */
+    /** The scheduler may fire before startup completes and after shutdown. */
     @Singleton
     static class NotRunning implements SkipPredicate {
         private final Instance<Lifecycle> lifecycle;

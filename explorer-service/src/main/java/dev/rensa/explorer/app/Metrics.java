@@ -82,12 +82,12 @@ class Metrics {
         gauge(
                 registry,
                 "rensa.explorer.agreement.branches",
-                "Chains that exclude each other",
+                "Number of conflicting chains",
                 () -> tree.agreement().branches().size());
         seconds(
                 registry,
                 "rensa.explorer.agreement.age",
-                "How long the nodes have agreed, lagged or been split as they are now",
+                "Duration of the current state of the nodes: agreed, lagging or split",
                 () -> System.currentTimeMillis() - tree.agreement().sinceMillis());
         gauge(
                 registry,

@@ -8,7 +8,7 @@ import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the database to the form that this version knows. */
+/** Migrates the database to this version's schema. */
 final class Schema {
 
     private static final Set<MigrationState> NEWER =
@@ -19,11 +19,11 @@ final class Schema {
     /**
      * Migrates it, or leaves it as it was.
      *
-     * @param remedy what to do with one that cannot be gone on with
+     * @param remedy what to do with an incompatible database
      * @throws IllegalStateException if a version with other tables made it, even a newer one
      */
     static void migrate(Flyway flyway, String remedy) {
-        // Flyway itself goes on with tables that are newer than what it knows.
+        // Flyway itself accepts a schema that is newer than its migrations.
         if (Arrays.stream(flyway.info().applied()).anyMatch(applied -> NEWER.contains(applied.getState()))) {
             throw otherTables(remedy, null);
         }

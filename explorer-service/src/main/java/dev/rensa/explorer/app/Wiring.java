@@ -65,7 +65,7 @@ import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
 import org.jboss.logging.Logger;
 
-/** Makes the parts that know nothing of Quarkus and hands them clock, disk and network. */
+/** Creates the components that do not depend on Quarkus, and provides their clock, disk and network. */
 @Dependent
 class Wiring {
 
@@ -160,7 +160,7 @@ class Wiring {
     PassportBook passports(ExplorerConfig config) {
         if (config.passports() < 0 || config.passports() > MAX_PASSPORTS) {
             throw new IllegalArgumentException(
-                    "rensa.explorer.passports is 0 to " + MAX_PASSPORTS + ", not " + config.passports());
+                    "rensa.explorer.passports must be from 0 to " + MAX_PASSPORTS + ", not " + config.passports());
         }
         return new PassportBook(config.passports());
     }
@@ -232,7 +232,7 @@ class Wiring {
                     "rensa.explorer.history must be 1 minute to 60 days, not " + config.history());
         }
         if (config.historyEntries() < LEAST_ENTRIES || config.historyEntries() > MOST_ENTRIES) {
-            throw new IllegalArgumentException("rensa.explorer.history-entries is " + LEAST_ENTRIES + " to "
+            throw new IllegalArgumentException("rensa.explorer.history-entries must be from " + LEAST_ENTRIES + " to "
                     + MOST_ENTRIES + ", not " + config.historyEntries());
         }
         return new Recorder(
@@ -269,7 +269,7 @@ class Wiring {
                 directory, (network, height) -> remembered(history, network, height), System::currentTimeMillis, live);
     }
 
-    /** A database that fails costs the times of the last blocks, and nobody's view of the nodes. */
+    /** A database failure loses the times of recent blocks but does not affect the view of the nodes. */
     private static List<TreeBlock> remembered(HistoryStore history, BlockHash network, long height) {
         try {
             return history.blocks(
@@ -355,7 +355,7 @@ class Wiring {
                 System::currentTimeMillis);
     }
 
-    /** A database that fails costs a record, and nobody's view of the nodes. */
+    /** A database failure loses one record but does not affect the view of the nodes. */
     private static void keep(Reorganisation change, ReorganisationStore store, LiveNetwork live) {
         live.reorganised(change);
         try {

@@ -1,4 +1,4 @@
-/** Wires the rooms: configuration, lifecycle, schedules, health, metrics. */
+/** Assembles the explorer: configuration, lifecycle, schedules, health, metrics. */
 @NullMarked
 package dev.rensa.explorer.app;
 

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.history;
 
 /**
- * How much is kept; the rest is forgotten, oldest first.
+ * Retention limits. The oldest entries are deleted first.
  *
  * @param fromMillis nothing older, milliseconds since 1970-01-01 UTC
  * @param rows most of each kind

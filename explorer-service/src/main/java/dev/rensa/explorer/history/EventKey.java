@@ -5,9 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * What an event says of what, without its time: explorers that see the same network say the same, each at a moment of its own.
+ * The subject and content of an event, without its time. Explorers on the same network produce equal keys at different
+ * times.
  *
- * @param subject of which an explorer says one thing at a time
+ * @param subject what the event describes; it has one state at a time
  */
 record EventKey(String subject, String what) {
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is to be kept, in one transaction of the database.
+ * History to store in one database transaction.
  *
- * @param id names them: notes of the same name are the same, and kept once
+ * @param id identifies the batch, so that it is stored only once
  * @param timeMillis now
  * @param blocks new ones, and those that arrived at more nodes since
  * @param stamps those that came since

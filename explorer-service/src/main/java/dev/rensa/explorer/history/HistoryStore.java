@@ -8,19 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where history is kept. From any thread; whatever the database refuses is an exception of the index. */
+/** Stores history. Thread-safe. Database failures are thrown as index store exceptions. */
 public interface HistoryStore {
 
-    /** Whether this explorer is the one that writes: of several on one database one is. An exception while it is not known. */
+    /** Whether this explorer is the single writer of its database. Throws while that is unknown. */
     boolean mayWrite();
 
-    /** A number that changes whenever another explorer may have written between two times at which this one might. */
+    /** A number that changes whenever another explorer may have written since this one last held the lease. */
     long term();
 
     /**
-     * Keeps all of it or nothing, and forgets what is beyond the bounds: of each kind up to twice as many rows as came, so
-     * that forgetting keeps up with whatever comes. Notes that were kept last, though their keeper was not told, are not
-     * kept again.
+     * Stores a batch atomically and deletes rows beyond the retention limits. It deletes up to twice as many rows of
+     * each kind as it adds, so that cleanup keeps up. A retry of the last stored batch is not stored again.
      *
      * @param term the {@link #term} for which the notes were chosen
      * @return whether it was kept; not if another explorer writes now, or may have written since that term began
@@ -28,27 +27,27 @@ public interface HistoryStore {
     boolean keep(HistoryBatch notes, Bounds bounds, long term);
 
     /**
-     * Forgets what is beyond the bounds, a batch of each kind.
+     * Deletes one batch of each kind of row beyond the retention limits.
      *
-     * @return how many rows went; 0 when there is nothing more to forget
+     * @return the number of deleted rows; 0 if none are left to delete
      */
     int forget(Bounds bounds);
 
-    /** When the newest event was told; 0 without one. */
+    /** When the newest event was published; 0 without one. */
     long newestMillis(BlockHash network);
 
-    /** When the oldest event that is kept was told. */
+    /** When the oldest event that is kept was published. */
     Optional<Long> oldestMillis(BlockHash network);
 
-    /** Where every node stood, as it was noted last at a time or before it. */
+    /** The last snapshot of all heads at or before a time. */
     Optional<PublishedEvent> keyframe(BlockHash network, long atMillis);
 
     /**
-     * Events in the order of their telling.
+     * Events in publication order.
      *
-     * @param fromMillis and later
-     * @param toMillis and earlier
-     * @param after number of the last one of the page before, for its time; 0 for the first page
+     * @param fromMillis inclusive start
+     * @param toMillis inclusive end
+     * @param after number of the last one of the previous page, for its time; 0 for the first page
      */
     List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit);
 

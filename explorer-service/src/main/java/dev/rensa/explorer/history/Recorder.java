@@ -23,25 +23,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what is seen, and brings it to the store now and then. Collecting never waits for the database: while that is away,
- * all that is seen waits as far as there is room. An explorer that does not write holds the last minute all the same: that may
- * be missing when it takes over from one that died.
+ * Buffers observations and stores them periodically. Collecting never waits for the database. During an outage, data is
+ * buffered up to a limit. A standby explorer also keeps the last minute, which may be missing when it takes over from a
+ * failed writer.
  */
 public final class Recorder {
 
-    /** Events that may wait: minutes of fifty nodes' heads. What comes while it is full is not kept. */
+    /** Buffer size, enough for minutes of heads from fifty nodes. New events are dropped when it is full. */
     static final int MAX_WAITING = 20_000;
 
     /** Events and stamps that one write takes: some megabytes, a fraction of a second. */
     private static final int MAX_WRITE = 5_000;
 
-    /** How long an explorer that does not write holds what it saw: longer than any sensible lease. */
+    /** How long a standby explorer keeps observations. It exceeds any reasonable lease. */
     static final long OVERLAP_MILLIS = 60_000;
 
-    /** Rounds of one write: with what waits, and notes whose fate is not known, there are no more. */
+    /** Maximum rounds per write, enough for the buffer and a batch with an unknown outcome. */
     private static final int MAX_ROUNDS = 1 + MAX_WAITING / MAX_WRITE;
 
-    /** How long one forgetting may keep writing from its turn, by the clock. */
+    /** Maximum time that one cleanup may delay writes. */
     private static final long FORGETTING_MILLIS = 2_000;
 
     private final HistoryStore store;
@@ -54,13 +54,13 @@ public final class Recorder {
     /** Guarded by itself. */
     private final Deque<PublishedEvent> events = new ArrayDeque<>();
 
-    /** Blocks of which something is not kept yet; guarded by {@link #events}. */
+    /** Blocks with unsaved changes. Guarded by {@link #events}. */
     private final Set<BlockHash> blocks = new LinkedHashSet<>();
 
     /** The store's term in which this explorer wrote last; none at first. Touched by the writing thread alone. */
     private OptionalLong wrote = OptionalLong.empty();
 
-    /** Notes that the store failed to keep, or to say that it had; touched by the writing thread alone. */
+    /** A batch whose write failed or was not confirmed. Owned by the writing thread. */
     private @Nullable HistoryBatch unsure;
 
     private @Nullable BlockHash collectedFor;
@@ -89,7 +89,7 @@ public final class Recorder {
         this.limits = limits;
     }
 
-    /** Notes an event that was told. */
+    /** Notes an event that was published. */
     public void told(String name, String json) {
         long now = clock.getAsLong();
         synchronized (events) {
@@ -106,12 +106,12 @@ public final class Recorder {
         }
     }
 
-    /** Brings to the store what waits; of stamps no more than a second may cost. By one thread at a time. */
+    /** Writes buffered data, with stamps limited to the budget of one second. Call from one thread at a time. */
     public void write() {
         write(1);
     }
 
-    /** Brings to the store all that waits, for a stop. By one thread at a time. */
+    /** Writes all buffered data at shutdown. Call from one thread at a time. */
     public void writeAll() {
         write(MAX_ROUNDS);
     }
@@ -151,7 +151,7 @@ public final class Recorder {
         return notes.events().size() == MAX_WRITE || notes.stampCount() == MAX_WRITE;
     }
 
-    /** Removes from the store what is too old or too much, as far as the writes have not. */
+    /** Deletes the rows beyond the retention limits that writes have not deleted. */
     public void forget() {
         if (!store.mayWrite()) {
             return;
@@ -189,7 +189,7 @@ public final class Recorder {
         }
     }
 
-    /** What is not kept waits on. A store that fails may have kept it and only not said so: it is asked for the same again. */
+    /** Unsaved data stays buffered. A failed write may have been committed, so the same batch is retried. */
     private boolean keep(HistoryBatch notes, long term) {
         unsure = notes;
         boolean kept = store.keep(notes, bounds(), term);
@@ -207,7 +207,7 @@ public final class Recorder {
         return true;
     }
 
-    /** Only where another one writes for certain: what nobody has kept would be lost otherwise. */
+    /** Only if another explorer is certainly the writer. Otherwise unsaved data would be lost. */
     private void leaveToTheWriter() {
         long held = clock.getAsLong() - OVERLAP_MILLIS;
         seeAgain();
@@ -215,7 +215,10 @@ public final class Recorder {
         passports.holdUnwritten(held);
     }
 
-    /** Takes notes back that were not kept, or that another explorer's writing has made void; events and stamps wait still. */
+    /**
+     * Withdraws a batch that was not stored, or that another explorer's write invalidated. Its events and stamps stay
+     * buffered.
+     */
     private void seeAgain() {
         HistoryBatch notes = unsure;
         unsure = null;
@@ -226,7 +229,7 @@ public final class Recorder {
         }
     }
 
-    /** What its predecessor kept is there already, though it may have seen it a moment earlier. */
+    /** Skips data that the previous writer already stored, possibly with a slightly earlier time. */
     private void dropKept(BlockHash now) {
         long newest = store.newestMillis(now);
         Map<String, String> said = new HashMap<>();
@@ -248,7 +251,7 @@ public final class Recorder {
         }
     }
 
-    /** Those from before that time were its predecessor's to keep: among all that is kept they are not looked for. */
+    /** The previous writer was responsible for older entries, so they are not looked up in the store. */
     private void dropKeptStamps(long held) {
         if (held > 0) {
             passports.dropUnwritten(entry -> entry.stamp().timeMillis() < held);
@@ -272,7 +275,7 @@ public final class Recorder {
         }
     }
 
-    /** What was seen of another network is not this one's history. */
+    /** Observations of another network do not belong in this network's history. */
     private void forgetWaiting() {
         unsure = null;
         synchronized (events) {

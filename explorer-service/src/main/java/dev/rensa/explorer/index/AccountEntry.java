@@ -15,7 +15,7 @@ public sealed interface AccountEntry {
     /** That block. */
     BlockHash block();
 
-    /** What an account has more by it, in mon; negative if less. */
+    /** The signed change of an account's balance, in mon. */
     long changeOf(PublicKey key);
 
     /** A transaction that it sent, received, or both. */

@@ -10,17 +10,17 @@ import java.util.Optional;
  */
 public interface AccountHistory {
 
-    /** After every entry that there is, or will be. */
+    /** A position after all current and future entries. */
     long END = Long.MAX_VALUE;
 
     /**
      * A page, newest first.
      *
-     * @param before place of the last entry of the page before; {@link #END} for the first page
+     * @param before place of the last entry of the previous page; {@link #END} for the first page
      */
     Page page(PublicKey key, long before, int limit);
 
-    /** The account with its newest entries, of one moment; empty for an account that nothing has happened to. */
+    /** A consistent snapshot of the account and its newest entries; empty if it has no activity. */
     Optional<Account> account(PublicKey key, int limit);
 
     /**

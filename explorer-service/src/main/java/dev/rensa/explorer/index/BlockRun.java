@@ -50,7 +50,7 @@ final class BlockRun {
         }
     }
 
-    /** Asks for the page that will be wanted next. */
+    /** Prefetches the next page. */
     void ask(NodeClient client, long height) {
         ahead = new Ahead(client, height, executor.submit(() -> client.blocksFrom(height, PAGE_BLOCKS)));
     }

@@ -40,7 +40,7 @@ public final class ChainIndexer {
     private record Obstacle(long targetHeight, String reason) {}
 
     /**
-     * An indexer that goes on where the store stands.
+     * Creates an indexer that resumes from the stored position.
      *
      * @param executor runs questions to nodes, each on a (virtual) thread
      * @param nanoClock measures durations
@@ -52,14 +52,14 @@ public final class ChainIndexer {
         this.speed = new Speed(nanoClock);
     }
 
-    /** Lets the next step that reaches a node throw the index away and begin it again. From any thread. */
+    /** Requests a rebuild, which starts in the next step that reaches a node. Thread-safe. */
     public void rebuild() {
         rebuildWanted.set(true);
     }
 
-    /** What it is at. An index that is about to give way to a new one is not current any more. */
+    /** Returns the progress. An index with a pending rebuild is not current. */
     public IndexProgress progress() {
-        // In this order: a step tells how far the new index is before it forgets the order.
+        // The order matters: a step publishes the new progress before it clears the rebuild request.
         boolean ordered = rebuildWanted.get();
         IndexProgress present = progress;
         return ordered ? present.beforeRebuild() : present;
@@ -162,7 +162,7 @@ public final class ChainIndexer {
             page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         }
         if (page.isEmpty() && keep < head.height()) {
-            throw new NodeTroubleException("node " + report.status().name() + " does not give block " + (keep + 1)
+            throw new NodeTroubleException("node " + report.status().name() + " does not provide block " + (keep + 1)
                     + ", although it says that its chain ends at " + head.height());
         }
         List<ConnectedBlock> batch = connect(page, keep, cursor);
@@ -188,7 +188,7 @@ public final class ChainIndexer {
         return !done;
     }
 
-    /** Also a fork lies at the cursor or below it, so a node whose blocks begin above the cursor cannot help. */
+    /** A fork is also at or below the cursor, so a node whose blocks start above the cursor cannot help. */
     private static void requireNextBlock(Report report, IndexCursor cursor) throws BelowBaseException {
         if (cursor.height() < report.baseHeight()) {
             throw new BelowBaseException("the index needs block " + (cursor.height() + 1) + " next: " + lackOf(report));
@@ -201,7 +201,7 @@ public final class ChainIndexer {
                 + "; add a node that has every block (rensa.sync.mode=full) to rensa.explorer.nodes";
     }
 
-    /** An index is only thrown away for a node that can give all of it again. */
+    /** The index is discarded only if the node can provide all blocks again. */
     private boolean mayBuildAnew(Report report) {
         return rebuildWanted.get() && report.baseHeight() == 0;
     }
@@ -227,7 +227,7 @@ public final class ChainIndexer {
                 "another explorer on the same database writes the index");
     }
 
-    /** An index that rests while there is a better chain waits, and says for what. */
+    /** An idle index reports that it is waiting, and why, if a better chain exists. */
     private void tell(State state, long height, long targetHeight, String detail) {
         Obstacle present = obstacle;
         if (present == null || state == State.CATCHING_UP || state == State.FAILED) {
@@ -280,8 +280,8 @@ public final class ChainIndexer {
     }
 
     /**
-     * Height of the last block that index and node share. What they share is a prefix, so after a look at the index's own
-     * tip, which is nearly always shared, halving the rest finds its end.
+     * Returns the height of the last block that the index and the node share. Checks the index's tip first, which
+     * nearly always matches, then uses binary search on the shared prefix.
      */
     private long commonHeight(IndexCursor cursor, long headHeight, NodeClient client) throws NodeTroubleException {
         long highest = Math.min(cursor.height(), headHeight);
@@ -310,7 +310,7 @@ public final class ChainIndexer {
     }
 
     private boolean isShared(long height, NodeClient client) throws NodeTroubleException {
-        // Block 0 is the network itself.
+        // Block 0 identifies the network, so it is always shared.
         return height == 0 || client.hashAt(height).equals(store.hashAt(height));
     }
 

@@ -30,13 +30,13 @@ public interface ChainQueries {
     /** The transactions mined last, newest first. */
     List<IndexedTransaction> latestTransactions(int limit);
 
-    /** Empty for an account that nothing has happened to. */
+    /** Empty for an account without activity. */
     Optional<IndexedAccount> account(PublicKey key);
 
     /**
      * Transactions that an account sent or received, newest first.
      *
-     * @param after the last one of the page before, absent for the first page
+     * @param after the last one of the previous page, absent for the first page
      */
     List<IndexedTransaction> transactionsOf(PublicKey key, @Nullable IndexedTransaction after, int limit);
 
@@ -46,7 +46,7 @@ public interface ChainQueries {
     /** Who mined the blocks from a height on, most blocks first; block 0 was nobody's. */
     List<IndexedMiner> miners(long fromHeight, int limit);
 
-    /** Accounts that something has happened to, of which the keys lie within two bounds, both included. */
+    /** Accounts with activity, of which the keys lie within two bounds, both included. */
     List<PublicKey> accountsBetween(PublicKey lowest, PublicKey highest, int limit);
 
     /** Blocks of which the hash begins with the given hexadecimal digits, 1 to 64 in lower case. */

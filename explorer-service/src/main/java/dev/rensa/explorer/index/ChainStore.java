@@ -21,13 +21,13 @@ public interface ChainStore {
     /** Cumulative work of the indexed block at a height; empty above the cursor. */
     Optional<Work> workAt(long height);
 
-    /** Whether this explorer is the one that writes: of several on one database one is. An exception while it is not known. */
+    /** Whether this explorer is the single writer of its database. Throws while that is unknown. */
     boolean mayWrite();
 
     /**
-     * Forgets everything and begins a network with its block 0 and its allocations.
+     * Deletes all data and initialises a network with its block 0 and its allocations.
      *
-     * @param ordered by people, who may order it at any explorer: it is done also where another one writes
+     * @param ordered whether a user requested it; it then runs even if another explorer is the writer
      * @return whether it was done; not if another explorer writes now
      */
     boolean begin(Genesis genesis, boolean ordered);

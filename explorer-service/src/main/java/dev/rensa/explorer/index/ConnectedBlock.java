@@ -7,7 +7,7 @@ import dev.rensa.protocol.work.Work;
 /**
  * A block with what follows from its place on the chain.
  *
- * @param work cumulative, up to and with this block
+ * @param work cumulative, up to and including this block
  * @param subsidy new coins
  */
 public record ConnectedBlock(Block block, Work work, Amount subsidy) {

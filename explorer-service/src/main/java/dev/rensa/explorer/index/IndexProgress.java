@@ -6,8 +6,8 @@ package dev.rensa.explorer.index;
  * @param height of the highest indexed block, −1 before there is any
  * @param targetHeight of the chain that it follows, −1 before a node has answered
  * @param transactionsPerSecond written lately while catching up, 0 otherwise
- * @param remainingSeconds until it has caught up at that speed, −1 where that says nothing
- * @param detail a sentence for people
+ * @param remainingSeconds until it has caught up at that speed, −1 if unknown
+ * @param detail a human-readable message
  */
 public record IndexProgress(
         State state, long height, long targetHeight, long transactionsPerSecond, long remainingSeconds, String detail) {
@@ -16,14 +16,14 @@ public record IndexProgress(
         return new IndexProgress(State.WAITING, -1, -1, 0, -1, "no node has been asked yet");
     }
 
-    /** The same once the index is to be rebuilt: what was there is not good enough. */
+    /** Returns the progress with a rebuild pending, when the existing index no longer counts as current. */
     IndexProgress beforeRebuild() {
         return state == State.CURRENT
-                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "the index is to be rebuilt")
+                ? new IndexProgress(State.CATCHING_UP, height, targetHeight, 0, -1, "a rebuild of the index is pending")
                 : this;
     }
 
-    /** What the indexer is at. */
+    /** The state of the indexer. */
     public enum State {
         /** No node, or none that answers what is asked. */
         WAITING,

@@ -28,7 +28,7 @@ public record IndexedAccount(
         BigInteger mined,
         long allocated) {
 
-    /** An account that nothing has happened to. */
+    /** An account without activity. */
     public static IndexedAccount untouched(PublicKey key) {
         return new IndexedAccount(
                 key, 0, 0, BigInteger.ZERO, BigInteger.ZERO, 0, BigInteger.ZERO, 0, BigInteger.ZERO, 0);

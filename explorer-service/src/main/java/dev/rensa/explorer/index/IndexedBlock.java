@@ -7,7 +7,7 @@ import dev.rensa.protocol.work.Work;
 /**
  * A block of the canonical chain without its transactions.
  *
- * @param work cumulative, up to and with this block
+ * @param work cumulative, up to and including this block
  * @param fees in mon
  * @param size bytes of the whole block
  */

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /** How fast the index advances, over the last seconds. For one thread. */
 final class Speed {
 
-    /** A figure over less than this jumps; over much more it tells of the past. */
+    /** The measurement window. A shorter one is noisy, and a much longer one is stale. */
     private static final long SPAN_NANOS = 5_000_000_000L;
 
     private final LongSupplier nanoClock;
@@ -36,7 +36,7 @@ final class Speed {
         }
     }
 
-    /** There is nothing to do: what comes next is measured for itself. */
+    /** Resets the measurement when the indexer is idle. */
     void rest() {
         begin();
         blocksPerSecond = 0;

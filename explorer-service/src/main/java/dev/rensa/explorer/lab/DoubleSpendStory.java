@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A payment that is confirmed and then gone, step by step: a block is mined for the attacker, whose coins it pays; the
- * network is split; on one side the attacker pays a merchant, on the other the same coins, with the same nonce, to another
- * account; both sides mine; the network is healed, and the side with more work decides.
+ * network is split; on one side the attacker pays a merchant, on the other the same coins, with the same nonce, to
+ * another account; both sides mine; the network is healed, and the side with more work decides.
  *
- * <p>While it is told, the nodes' own miners rest, so that the blocks are those of the story. However it ends, the network is
- * left whole, also when nobody takes its next step. It is guarded by its own lock; a step runs on one thread without it.
+ * <p>While it runs, the nodes' miners are paused, so that the blocks are those of the story. However it ends, the
+ * network is restored, even if nobody takes its next step. It is guarded by its own lock; a step runs on one thread
+ * without it.
  */
 final class DoubleSpendStory {
 
@@ -41,7 +42,7 @@ final class DoubleSpendStory {
                 case SPLIT -> PAY;
                 case PAY -> MINE;
                 case MINE -> HEAL;
-                case HEAL -> throw new IllegalStateException("nothing follows healing");
+                case HEAL -> throw new IllegalStateException("healing is the last step");
             };
         }
     }
@@ -61,7 +62,7 @@ final class DoubleSpendStory {
     /** What a step led to: facts, or why it failed. */
     private record Outcome(Facts facts, @Nullable String problem) {}
 
-    /** How long the next step may be waited for: what is ordered for a story stands longer, so it covers the next step too. */
+    /** Timeout for the next step. Commands to nodes last longer, so they also cover that step. */
     static final Duration PATIENCE = Stage.STANDS.dividedBy(3).multipliedBy(2);
 
     private static final String MISTAKE = "An internal error occurred. The explorer's log has the details.";
@@ -82,7 +83,7 @@ final class DoubleSpendStory {
     /** When its last step was done. */
     private long touchedNanos;
 
-    /** Threads that take a step or end it: as long as there are any, the network is not left alone. */
+    /** Number of threads that run a step or end the story. They may still change the network. */
     private int working;
 
     DoubleSpendStory(
@@ -122,7 +123,7 @@ final class DoubleSpendStory {
         return nodes.stream().map(LabOrders::nameOf).toList();
     }
 
-    /** Whether nothing is left to be told, and nothing of it under way. */
+    /** Whether the story has ended and no work is in progress. */
     synchronized boolean isOver() {
         return working == 0 && state != State.READY && state != State.RUNNING;
     }
@@ -141,7 +142,7 @@ final class DoubleSpendStory {
     void run() {
         Step taken = current();
         Outcome outcome = take(taken, known());
-        // What a step did after the order to end the story must not stay either.
+        // Also undo what a step did after the story was cancelled.
         boolean last = outcome.problem() != null || taken == Step.HEAL || wasEnded();
         String left = last ? clear() : null;
         synchronized (this) {
@@ -177,7 +178,7 @@ final class DoubleSpendStory {
             Thread.currentThread().interrupt();
             return new Outcome(before, "The explorer is stopping.");
         } catch (RuntimeException e) {
-            // The key of a story that was ended is gone, and a step that still runs may want it.
+            // Cancelling destroys the story's key, which a running step may still need.
             if (!wasEnded()) {
                 LOG.error("Internal error in a step of the double spend", e);
             }
@@ -185,12 +186,12 @@ final class DoubleSpendStory {
         }
     }
 
-    /** Ends it before its end: links are healed, miners go on. A step that is under way undoes itself what it still does. */
+    /** Cancels the story, restores the links and resumes the miners. A running step undoes its own later changes. */
     void end() {
         end(() -> true, null);
     }
 
-    /** Ends it if its next step has been waited for too long. */
+    /** Cancels the story if the wait for its next step has timed out. */
     void endIfLeft() {
         end(
                 this::isLeft,
@@ -218,7 +219,7 @@ final class DoubleSpendStory {
         }
     }
 
-    /** What is left as it is, a sentence; null if nothing is. */
+    /** Returns a message about what could not be restored, or null. */
     private @Nullable String clear() {
         try {
             String left = stage.clear();

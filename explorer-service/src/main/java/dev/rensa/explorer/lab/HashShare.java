@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Which part of all hashes some nodes try.
+ * The share of the total hash rate that some nodes have.
  *
  * @param share 0 to 1
- * @param basis {@code measured} by the nodes over the last seconds, or, where no miner runs, reckoned from their {@code caps}
+ * @param basis {@code measured} by the nodes over the last seconds, or, where no miner runs, calculated from their
+ *     {@code caps}
  */
 public record HashShare(double share, String basis) {
 

@@ -10,8 +10,8 @@ import dev.rensa.service.node.NodeTroubleException;
 import java.util.Optional;
 
 /**
- * One node: its lab, and orders, which are made with its admin key. Every call blocks for a bounded time; {@link NodeRefusalException} has the
- * node's own words.
+ * A client for one node's lab. Commands use the admin key. Every call blocks for a bounded time. {@link
+ * NodeRefusalException} contains the node's message.
  */
 public interface LabNode extends AutoCloseable {
 

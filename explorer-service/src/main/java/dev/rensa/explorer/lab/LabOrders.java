@@ -21,10 +21,10 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Gives orders to many nodes at once, and reports on each. Safe for use by several threads. */
+/** Sends commands to several nodes concurrently and reports each result. Thread-safe. */
 public final class LabOrders {
 
-    /** Clients that are kept; beyond it those go whose nodes are at other addresses now. */
+    /** Number of cached clients above which those with outdated addresses are evicted. */
     private static final int MAX_CLIENTS = 512;
 
     private final NodeDirectory directory;
@@ -40,7 +40,7 @@ public final class LabOrders {
     }
 
     /**
-     * Orders nothing yet.
+     * Creates an instance without sending any command.
      *
      * @param executor runs each order; it should give every one a (virtual) thread
      */
@@ -70,7 +70,7 @@ public final class LabOrders {
         return node.report().map(report -> report.status().name()).orElse("");
     }
 
-    /** The way to a node. */
+    /** Returns the client for a node. */
     public LabNode node(NodeView node) {
         if (clients.size() >= MAX_CLIENTS) {
             forgetFormerAddresses();
@@ -134,8 +134,8 @@ public final class LabOrders {
     }
 
     /**
-     * What disturbs the links of some nodes at present, by node key: a node's view is another one with its next status. Nodes
-     * that have no lab or do not answer are left out.
+     * Returns the current link faults by node key, because a node's view changes with each status. Omits nodes that
+     * have no lab or do not respond.
      */
     public Map<String, LabView> views(Collection<NodeView> nodes) {
         Map<String, LabView> views = new ConcurrentHashMap<>();

@@ -23,10 +23,10 @@ public final class Odds {
     private Odds() {}
 
     /**
-     * Probability that an attacker catches up from {@code z} blocks behind, whose own progress is taken for a Poisson
-     * variable: too hopeful a little. By the words of the paper z counts the blocks after the payment's own. It is usual to
-     * take the number of confirmations for it, the payment's own block included, as the paper's readers do who compare it
-     * with {@link #rosenfeld}; so does whatever is shown here.
+     * Probability that an attacker catches up from {@code z} blocks behind. The attacker's progress is modelled as a
+     * Poisson variable, which is slightly optimistic. In the paper, z counts the blocks after the payment's block.
+     * Comparisons with {@link #rosenfeld} usually use the number of confirmations, including that block. The explorer
+     * does the same.
      *
      * @param share of all hashes that is the attacker's
      * @param z 0 to {@link #MAX_CONFIRMATIONS}
@@ -39,7 +39,7 @@ public final class Odds {
         if (share == 0) {
             return 0;
         }
-        // Logarithms: for many blocks the factors are too small or too large to be numbers.
+        // Uses logarithms, because the factors underflow or overflow for many blocks.
         double logRatio = Math.log(share) - Math.log1p(-share);
         double lambda = z * Math.exp(logRatio);
         double logPoisson = -lambda;
@@ -114,7 +114,7 @@ public final class Odds {
 
     private static void require(double share, int blocks) {
         if (!(share >= 0 && share <= 1)) {
-            throw new IllegalArgumentException("a share is 0 to 1, not " + share);
+            throw new IllegalArgumentException("a share must be from 0 to 1, not " + share);
         }
         if (blocks < 0 || blocks > MAX_CONFIRMATIONS) {
             throw new IllegalArgumentException(
@@ -122,7 +122,7 @@ public final class Odds {
         }
     }
 
-    /** Sums of rounded numbers may lie beyond by a little. */
+    /** Rounding errors can put a sum slightly out of range. */
     private static double clamp(double probability) {
         return Math.min(1, Math.max(0, probability));
     }

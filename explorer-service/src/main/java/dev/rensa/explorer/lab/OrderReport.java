@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of an order to one node.
+ * The result of a command to one node.
  *
  * @param code why it was not done, for programs; absent if it was
  * @param detail the same for people

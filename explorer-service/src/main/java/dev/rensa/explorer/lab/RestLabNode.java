@@ -30,7 +30,9 @@ public final class RestLabNode implements LabNode {
     private final NodeCalls calls;
     private final NodeCalls miningCalls;
 
-    /** Brings no key: anybody may ask, and a stranger at a node's address must not learn the key by that. */
+    /**
+     * Sends no key. These calls are public, and another server at a node's address must not learn the key from them.
+     */
     private final NodeApi asking;
 
     private final NodeApi api;
@@ -40,7 +42,7 @@ public final class RestLabNode implements LabNode {
     /**
      * Prepares a client; nothing is sent yet.
      *
-     * @param adminKey what administrative calls bring; none for nodes that obey their own machine
+     * @param adminKey key for administrative calls; none for nodes that accept local calls
      */
     public RestLabNode(URI url, Duration connectTimeout, Duration answerTimeout, Optional<String> adminKey) {
         this.url = url;

@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is done to the nodes for the time of a story: their miners rest, and its two sides are cut off from each other. Safe
- * for use by several threads: a story may be ended in the middle of a step.
+ * Pauses the miners and partitions the network during a story. Thread-safe, because a story can be cancelled during a
+ * step.
  */
 final class Stage {
 
-    /** Nodes undo it by themselves after that, should the explorer be gone; every step orders it again. */
+    /** Nodes undo the commands after this time, in case the explorer fails. Every step renews them. */
     static final Duration STANDS = Duration.ofMinutes(15);
 
     private static final Optional<Long> STANDS_SECONDS = Optional.of(STANDS.toSeconds());
@@ -28,7 +28,7 @@ final class Stage {
     private final LabOrders orders;
     private final NodeDirectory directory;
 
-    /** Whose miners are to go on in the end, by node key; guarded by this. */
+    /** Nodes whose miners must resume at the end, by node key. Guarded by this. */
     private final Map<String, NodeView> resting = new LinkedHashMap<>();
 
     Stage(StoryPlan plan, LabOrders orders, NodeDirectory directory) {
@@ -43,7 +43,7 @@ final class Stage {
                 .orElseThrow(() -> new NodeTroubleException("node " + LabOrders.nameOf(node) + " is gone"));
     }
 
-    /** Lets miners rest that run, and those rest on that do already. */
+    /** Pauses running miners and extends existing pauses. */
     void restMiners() throws StoryFailedException, NodeTroubleException {
         List<NodeView> running = new ArrayList<>();
         for (NodeView node : plan.everybody()) {
@@ -84,9 +84,9 @@ final class Stage {
     }
 
     /**
-     * Heals the links and lets the miners go on.
+     * Restores the links and resumes the miners.
      *
-     * @return what is left as it is, a sentence; null if nothing is
+     * @return a message about what could not be restored, or null
      */
     @Nullable
     String clear() {

@@ -51,7 +51,7 @@ final class StoryAccounts implements AutoCloseable {
         return address(second);
     }
 
-    /** What a block at that height pays, less the fee of the payment; not positive where a story cannot be told. */
+    /** The block reward at that height minus the payment's fee. A story requires a positive value. */
     long amountAt(long height) {
         return genesis.subsidyAt(height).mon() - fee();
     }
@@ -60,7 +60,7 @@ final class StoryAccounts implements AutoCloseable {
         return Math.max(1, genesis.minimumFee().mon());
     }
 
-    /** What the merchant is shown. */
+    /** The payment to the merchant. */
     Transaction payment(long amount) {
         return sign(merchant, amount, "payment");
     }

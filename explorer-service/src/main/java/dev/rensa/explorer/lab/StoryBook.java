@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The story that is being told, one at a time. Safe for use by several threads. */
+/** Holds the current story. Only one runs at a time. Thread-safe. */
 public final class StoryBook {
 
     private final LabOrders orders;
@@ -44,7 +44,7 @@ public final class StoryBook {
         return true;
     }
 
-    /** Takes the next step, beside the caller. False if there is no story, a step is under way, or none is left. */
+    /** Runs the next step asynchronously. False if there is no story, a step is running, or none is left. */
     public synchronized boolean next() {
         DoubleSpendStory present = story;
         if (present == null || !present.claim()) {

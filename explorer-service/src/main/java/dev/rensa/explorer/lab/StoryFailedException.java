@@ -1,6 +1,6 @@
 package dev.rensa.explorer.lab;
 
-/** A step of a story did not succeed; the message is a sentence for people. */
+/** A step of a story did not succeed; the message is a human-readable message. */
 final class StoryFailedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 /** What happens in each step of the story. One step is taken at a time. */
 final class StorySteps {
 
-    /** A miner that found a block meanwhile may take the place of the story's. */
+    /** A block that a miner found meanwhile may replace the story's block. */
     private static final int FUNDING_TRIES = 5;
 
     private static final Duration SPREADING = Duration.ofSeconds(15);
@@ -57,7 +57,7 @@ final class StorySteps {
         if (step == DoubleSpendStory.Step.HEAL) {
             return heal(facts);
         }
-        // Each step may come minutes after the one before, and what was ordered then stands for a time.
+        // Steps can be minutes apart, and earlier commands expire.
         stage.restMiners();
         if (step == DoubleSpendStory.Step.FUND) {
             return fund(facts);
@@ -77,7 +77,7 @@ final class StorySteps {
             long amount = accounts.amountAt(block.height());
             if (amount <= 0) {
                 throw new StoryFailedException(
-                        "On this network a block pays nothing any more, so there are no coins to spend twice.");
+                        "The block reward of this network has reached zero, so there are no coins to spend twice.");
             }
             if (becomesEverybodys(block)) {
                 return facts.funded(accounts, amount, block.height());
@@ -172,7 +172,7 @@ final class StorySteps {
         boolean holds() throws NodeTroubleException;
     }
 
-    /** Looks again and again; a node that does not answer once is asked again. */
+    /** Polls repeatedly, and retries a node that does not respond. */
     private boolean eventually(Duration bound, Condition condition) throws InterruptedException, NodeTroubleException {
         long deadline = System.nanoTime() + bound.toNanos();
         while (true) {

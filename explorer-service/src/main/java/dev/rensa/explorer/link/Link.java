@@ -3,7 +3,7 @@ package dev.rensa.explorer.link;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between two nodes, told once whichever of them tells of it.
+ * A connection between two nodes. It is listed once, whichever node reports it.
  *
  * @param from key of the node whose key is lower
  * @param to key of the other

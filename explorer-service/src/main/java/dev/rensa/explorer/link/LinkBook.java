@@ -20,10 +20,10 @@ public final class LinkBook implements ObservationListener {
     /** How often a node is asked: links change seldom, and the page may show them late. */
     private static final long ASK_EVERY_MILLIS = 5_000;
 
-    /** Most connections taken of one node; a node holds 64 unless told otherwise. */
+    /** Maximum number of connections taken of one node; a node holds 64 unless told otherwise. */
     private static final int MAX_LINKS = 256;
 
-    /** Most nodes of which connections are kept, above what is followed; beyond that all are asked again. */
+    /** Maximum number of cached nodes, more than are followed. Above it, all nodes are queried again. */
     private static final int MAX_NODES = 2_000;
 
     private static final int KEY_CHARACTERS = 64;

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads packed blocks and holds them against what their headers commit to. */
+/** Decodes packed blocks and verifies them against their headers. */
 final class BlockPages {
 
     private BlockPages() {}

@@ -7,7 +7,7 @@ import java.util.Comparator;
 /**
  * The tip of a node's canonical chain.
  *
- * @param work cumulative, up to and with this block
+ * @param work cumulative, up to and including this block
  * @param timestampMillis the block's own time, milliseconds since 1970-01-01 UTC
  */
 public record Head(BlockHash hash, long height, Work work, long timestampMillis) {

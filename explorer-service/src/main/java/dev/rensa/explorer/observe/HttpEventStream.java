@@ -30,7 +30,7 @@ public final class HttpEventStream implements EventStream {
 
     private static final int OK = 200;
 
-    /** Longest id that is kept for coming back; the nodes' own are a third of it. */
+    /** Maximum length of an id kept for reconnecting. Node ids are a third as long. */
     private static final int MAX_ID_CHARACTERS = 100;
 
     private final HttpClient http;
@@ -78,7 +78,7 @@ public final class HttpEventStream implements EventStream {
         }
     }
 
-    /** Retry times and comments are passed over. An id counts once its event, or a comment after it, is whole. */
+    /** Ignores retry times and comments. An id takes effect when its event, or a following comment, is complete. */
     void readEvents(Reader reader, Consumer<NodeEvent> events) throws IOException {
         String name = "";
         String id = lastId;
@@ -118,7 +118,7 @@ public final class HttpEventStream implements EventStream {
         try {
             return Optional.ofNullable(json.readValue(data, type));
         } catch (JsonProcessingException e) {
-            // Polling shows what a malformed event would have told.
+            // Polling recovers the information of a malformed event.
             return Optional.empty();
         }
     }

@@ -76,7 +76,7 @@ public interface NodeClient extends AutoCloseable {
     /** An account at the tip, and after its pending transactions. */
     AccountView account(String address) throws NodeTroubleException;
 
-    /** What to pay. */
+    /** Returns fee estimates. */
     FeesView fees() throws NodeTroubleException;
 
     /** Why a transaction is not mined there, or where it is. */

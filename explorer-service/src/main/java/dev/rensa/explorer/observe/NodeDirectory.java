@@ -18,16 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeDirectory {
 
-    /** Most nodes that are remembered; beyond it the one that has been silent for longest is forgotten. */
+    /** Maximum number of nodes that are remembered; beyond it the one that has been silent for longest is forgotten. */
     static final int MAX_NODES = 256;
 
     /** How long a node that nobody follows any more is still shown: time enough to see that it went. */
     static final long REMEMBER_MILLIS = 3_600_000;
 
-    /** How old a view from another address must be before this one replaces it: two addresses must not flicker. */
+    /**
+     * Minimum age of a view before one from another address replaces it. This prevents flapping between two addresses.
+     */
     private static final long STALE_MILLIS = 5_000;
 
-    /** How long a network may be silent before another that answers is followed instead: a restart is no change. */
+    /**
+     * How long a network may be unreachable before the explorer switches to another one. A restart must not cause a
+     * switch.
+     */
     static final long NETWORK_PATIENCE_MILLIS = 60_000;
 
     private final LongSupplier clock;

@@ -64,7 +64,7 @@ final class NodeFollower implements AutoCloseable {
         return client.url();
     }
 
-    /** Asks the node soon; asked again before that has begun, it is one question. */
+    /** Schedules a poll. Calls before it starts are combined into one. */
     void requestPoll() {
         if (!closed.get() && pollWaits.compareAndSet(false, true)) {
             try {
@@ -130,7 +130,7 @@ final class NodeFollower implements AutoCloseable {
                 listener.reorganised(view, reorganisation);
                 requestPoll();
             }
-            // What is missing, the status shows.
+            // The status shows what was missed.
             case Gap gap -> requestPoll();
             case TransactionChanged changed -> listener.transactionChanged(view, changed);
             case PeerChanged peer -> requestPoll();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstSeenMillis its first answer to this explorer, 0 before it
  * @param lastSeenMillis its last answer, 0 before the first; milliseconds since 1970-01-01 UTC
  * @param latencyMillis how long that answer took
- * @param clockOffsetMillis how far its clock is ahead of this explorer's, about
+ * @param clockOffsetMillis how far its clock is ahead of this explorer's, approximately
  * @param events whether its event stream is open; otherwise it is polled alone
  */
 public record NodeView(
@@ -44,7 +44,7 @@ public record NodeView(
         }
     }
 
-    /** A place that has not answered yet. */
+    /** The view of an address that has not responded yet. */
     static NodeView unknown(URI url, String trouble) {
         return new NodeView(url, null, false, trouble, 0, 0, 0, 0, false);
     }
@@ -64,7 +64,7 @@ public record NodeView(
         return reachable && reported != null && reported.network().equals(network);
     }
 
-    /** The same view of a node that was met earlier, elsewhere; 0 says that it was not. */
+    /** Returns a copy with the time of an earlier contact at another address; 0 means none. */
     NodeView knownSince(long millis) {
         return millis == 0 || (firstSeenMillis != 0 && firstSeenMillis <= millis)
                 ? this

@@ -49,7 +49,7 @@ public final class NodeWatch implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Looks where nodes are now and follows those; a run that finds another one at work leaves. */
+    /** Discovers the current nodes and follows them. Returns immediately if another run is in progress. */
     public void lookForNodes() {
         if (!looking.compareAndSet(false, true)) {
             return;

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is told what the followers see. Called on the follower's threads; what comes from one node's events is told in
- * their order. Hashes and numbers of events are not checked yet.
+ * Receives observations on the followers' threads. Events of one node arrive in order. Their hashes and numbers are not
+ * validated yet.
  */
 public interface ObservationListener {
 
@@ -22,16 +22,16 @@ public interface ObservationListener {
     /** A node answered before and does not any more. */
     default void lost(NodeView node) {}
 
-    /** A node told that a block became its tip. */
+    /** A node reported that a block became its tip. */
     default void blockConnected(NodeView node, BlockConnected event) {}
 
-    /** A node told that its chain changed to another branch. */
+    /** A node reported that its chain changed to another branch. */
     default void reorganised(NodeView node, Reorganisation event) {}
 
-    /** A node told that a transaction changed its state there. */
+    /** A node reported that a transaction changed its state there. */
     default void transactionChanged(NodeView node, TransactionChanged event) {}
 
-    /** One that tells all of the given ones, in their order. */
+    /** Returns a listener that calls the given listeners in order. */
     static ObservationListener all(List<ObservationListener> listeners) {
         return new ObservationListener() {
             @Override

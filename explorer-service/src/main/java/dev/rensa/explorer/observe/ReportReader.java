@@ -15,7 +15,7 @@ public final class ReportReader {
     /** Decimal digits of 2^256 − 1; longer work is refused before it costs time to read. */
     private static final int MAX_WORK_DIGITS = 78;
 
-    /** Names are shown, told and kept; a node's own are shorter. */
+    /** Limits names, because they are displayed, published and stored. Real node names are shorter. */
     private static final int MAX_NAME_CHARACTERS = 200;
 
     private ReportReader() {}

@@ -102,8 +102,8 @@ public final class RestNodeClient implements NodeClient {
     }
 
     /**
-     * Reads the header at a height of the canonical chain, which also a node that joined from a snapshot has. What is read from a
-     * header is read where a malformed one is the node's trouble. Above the tip the page is empty, so a 404 is not an answer.
+     * Reads the canonical header at a height, which even a node that joined from a snapshot has. A malformed header is
+     * reported as a node failure. The page is empty above the tip, so a 404 is an error.
      */
     private <T> Optional<T> header(long height, Function<HeaderView, T> reading) throws NodeTroubleException {
         return required(
@@ -167,7 +167,7 @@ public final class RestNodeClient implements NodeClient {
                 .flatMap(Function.identity());
     }
 
-    /** The same; an absent field is the node's trouble here, and would be ours later. */
+    /** Reports a missing field as a node failure, before it can cause an internal error. */
     private static FinalityView complete(FinalityView view) {
         return new FinalityView(
                 Objects.requireNonNull(view.proposer()),

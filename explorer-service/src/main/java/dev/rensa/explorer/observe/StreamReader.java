@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps one event stream of a node open, on a thread of its own. */
 final class StreamReader {
 
-    /** Pause before a stream that ended is opened again: it goes on where it was, so soon is cheap. */
+    /** Delay before reconnecting. It is short, because resuming from the last position is cheap. */
     static final long RETRY_MILLIS = 1_000;
 
     private final EventStream stream;

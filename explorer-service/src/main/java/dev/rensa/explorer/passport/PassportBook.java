@@ -14,21 +14,20 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * The stamps of the transactions that nodes told of last, in memory. Guarded by its own lock: many nodes stamp, each on
- * its own thread.
+ * The stamps of the transactions that nodes reported last, in memory. Guarded by its own lock: many nodes stamp, each
+ * on its own thread.
  */
 public final class PassportBook implements ObservationListener {
 
-    /** Most stamps of one transaction: ten each of 25 nodes. Beyond that its story is one of flapping nodes. */
+    /** Maximum stamps per transaction: ten for each of 25 nodes. More stamps indicate flapping nodes. */
     static final int MAX_STAMPS = 250;
 
     /** Longest text of a field; a node's own are hashes and codes. */
     private static final int MAX_FIELD_CHARACTERS = 64;
 
     /**
-     * Stamps that may wait to be kept: for a database that is away or slow, or, with an explorer that does not write, for the
-     * one that does to die. While it is full they stay in memory alone: a network may tell of more than any database would
-     * take.
+     * Maximum number of unsaved stamps. They wait for a slow or unavailable database, or for a standby explorer to take
+     * over. Further stamps stay only in memory, because a network can produce more than a database can store.
      */
     static final int MAX_UNWRITTEN = 20_000;
 
@@ -45,7 +44,7 @@ public final class PassportBook implements ObservationListener {
     /**
      * An empty book.
      *
-     * @param maxTransactions how many are kept; those that were first told of longest ago leave
+     * @param maxTransactions how many are kept; the oldest are evicted
      */
     public PassportBook(int maxTransactions) {
         this.maxTransactions = maxTransactions;
@@ -80,7 +79,7 @@ public final class PassportBook implements ObservationListener {
         }
     }
 
-    /** A transaction's stamps, oldest first; empty if no node that was followed told of it. */
+    /** A transaction's stamps, oldest first; empty if no node that was followed reported it. */
     public List<Stamp> stamps(TransactionId id) {
         List<Stamp> stamps;
         synchronized (this) {
@@ -90,25 +89,26 @@ public final class PassportBook implements ObservationListener {
         return List.copyOf(stamps);
     }
 
-    /** The stamps that have waited longest to be kept. */
+    /** Returns the oldest unsaved stamps. */
     public synchronized List<Entry> unwritten(int limit) {
         return unwritten.stream().limit(limit).toList();
     }
 
-    /** Those that have waited longest wait no more. */
+    /** Removes the oldest stamps from the write queue. */
     public synchronized void dropUnwritten(int count) {
         for (int i = 0; i < count; i++) {
             unwritten.removeFirst();
         }
     }
 
-    /** Those of which it holds wait no more. */
+    /** Removes the matching stamps from the write queue. */
     public synchronized void dropUnwritten(Predicate<Entry> which) {
         unwritten.removeIf(which);
     }
 
     /**
-     * Those from before a time wait no more, nor do the oldest beyond half of the room: the newest find the other half free.
+     * Removes stamps older than a time from the write queue. Also removes the oldest ones until half of the queue is
+     * free for new stamps.
      *
      * @param millis since 1970-01-01 UTC
      */

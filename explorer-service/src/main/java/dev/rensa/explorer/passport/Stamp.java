@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * What became of a transaction on a node at a moment.
  *
  * @param nodeKey the node's identity
- * @param node what it calls itself
- * @param timeMillis when, by this explorer's clock, about: the node's time less its clock's offset
- * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (its block was abandoned),
- *     {@code replaced}, {@code expired} or {@code evicted}
+ * @param node its self-reported name
+ * @param timeMillis when, by this explorer's clock, approximately: the node's time less its clock's offset
+ * @param state {@code pending}, {@code queued}, {@code mined}, {@code returned} (its block was abandoned), {@code
+ *     replaced}, {@code expired} or {@code evicted}
  * @param code reason code, when it left without being mined
  * @param successor id of the transaction that took its nonce
  * @param block hash of the block that it is mined in
@@ -24,7 +24,7 @@ public record Stamp(
         @Nullable String successor,
         @Nullable String block) {
 
-    /** How far apart two explorers may set the time of one event: they differ in what they think of the node's clock. */
+    /** Maximum difference between two explorers' times for one event. Their estimates of the node's clock differ. */
     private static final long SAME_MILLIS = 2_000;
 
     /** Whether both tell of the same event. */

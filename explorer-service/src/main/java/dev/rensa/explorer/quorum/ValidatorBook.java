@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Keeps what each node says about the validators, asked on its follower's thread when it has answered anyway. */
 public final class ValidatorBook implements ObservationListener {
 
-    /** A page that says that no block becomes final may be this late. */
+    /** Maximum delay before a page shows that no block becomes final. */
     private static final long ASK_EVERY_MILLIS = 2_000;
 
-    /** Most nodes of which this is kept, above what is followed; beyond that all are asked again. */
+    /** Maximum number of cached nodes, more than are followed. Above it, all nodes are queried again. */
     private static final int MAX_NODES = 2_000;
 
     private final LongSupplier clock;

@@ -48,7 +48,7 @@ final class AccountChanges {
                     .map(column -> column + " = account." + column + " + excluded." + column)
                     .collect(Collectors.joining(", "));
 
-    /** An account that only the blocks taken back had touched is no account: an index rebuilt would not hold it. */
+    /** Deletes accounts that only the undone blocks used, because a rebuilt index would not contain them. */
     private static final String FORGET_UNTOUCHED = """
         DELETE FROM account
         WHERE key = ? AND sent_count = 0 AND received_count = 0 AND mined_count = 0 AND allocated = 0
@@ -57,8 +57,8 @@ final class AccountChanges {
     private final Map<PublicKey, long[]> changes = new HashMap<>();
 
     /**
-     * A balance's change may leave 64 bits on the way when transactions come in another order than the chain's; it comes
-     * back, since the whole change lies between two balances.
+     * Intermediate sums can overflow 64 bits if transactions are not in chain order. The result is still correct,
+     * because it is the difference of two balances.
      */
     void transfer(Transaction transaction) {
         long amount = transaction.amount().mon();

@@ -18,11 +18,11 @@ public final class Database {
 
     private final Dialect dialect;
 
-    /** SQLite has one writer: waiting here in turn is kinder than colliding there. */
+    /** SQLite allows one writer. Queueing here avoids lock conflicts in the database. */
     private final ReentrantLock writing = new ReentrantLock(true);
 
     /**
-     * Looks which database it is.
+     * Detects the database dialect.
      *
      * @throws IndexStoreException if it does not answer
      */
@@ -39,7 +39,7 @@ public final class Database {
         return dialect;
     }
 
-    /** All or nothing. */
+    /** Writes atomically. */
     <T> T write(DatabaseTransaction.Work<T> work) {
         if (!dialect.isShared()) {
             writing.lock();
@@ -63,7 +63,7 @@ public final class Database {
         }
     }
 
-    /** Several questions to one state of the database, whatever is written meanwhile. */
+    /** Runs several queries on one consistent snapshot. */
     <T> T read(DatabaseTransaction.Work<T> work) {
         try {
             return DatabaseTransaction.run(

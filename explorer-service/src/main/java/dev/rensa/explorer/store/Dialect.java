@@ -4,7 +4,7 @@ package dev.rensa.explorer.store;
 enum Dialect {
     /** 64 MiB of pages for the one connection that writes: with the usual 2 MiB, indexes are read again and again. */
     SQLITE("PRAGMA cache_size = -65536", "DELETE FROM ", ""),
-    /** A commit need not wait for the disk: what a crash of the server takes back is fetched from the nodes again. */
+    /** Commits need not wait for the disk. Data lost in a server crash is fetched from the nodes again. */
     POSTGRESQL(
             "SET synchronous_commit = off",
             "TRUNCATE TABLE ",
@@ -34,7 +34,7 @@ enum Dialect {
         return emptyTable;
     }
 
-    /** An expression: milliseconds since 1970 by the database's own clock. Of the one that several processes share only. */
+    /** An expression for the database's time in milliseconds since 1970. Only shared databases support it. */
     String nowMillis() {
         return nowMillis;
     }

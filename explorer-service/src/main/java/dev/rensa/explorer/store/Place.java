@@ -23,7 +23,7 @@ final class Place {
         return height << POSITION_BITS | position;
     }
 
-    /** Of a block's reward: after its transactions, where no transaction can be. */
+    /** The position of a block's reward, after all possible transaction positions. */
     static long ofReward(long height) {
         return of(height, (int) POSITION_MASK);
     }

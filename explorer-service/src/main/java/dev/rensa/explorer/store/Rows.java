@@ -15,7 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/** Rows as the records that the index speaks in, each beside the columns that it needs. */
+/** Maps rows to the records of the index, and lists the columns that each needs. */
 final class Rows {
 
     static final String BLOCK_COLUMNS = "hash, header, work, fees, size, transaction_count";

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The index's questions in SQL that SQLite and PostgreSQL both answer. */
+/** The queries of the index, in SQL that works on SQLite and PostgreSQL. */
 public final class SqlChainQueries implements ChainQueries {
 
     private static final String BLOCKS = "SELECT " + Rows.BLOCK_COLUMNS + " FROM block ";

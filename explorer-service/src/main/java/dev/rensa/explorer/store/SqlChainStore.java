@@ -23,13 +23,13 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes the index in SQL that SQLite and PostgreSQL both take. One thread writes. */
+/** Writes the index in SQL that SQLite and PostgreSQL both support. One thread writes. */
 public final class SqlChainStore implements ChainStore {
 
-    /** In the order in which questions touch them, so that emptying them and a question never wait for each other. */
+    /** Ordered as queries access them, so that truncation cannot deadlock with a query. */
     private static final List<String> TABLES = List.of("index_cursor", "transfer", "block", "account");
 
-    /** Rows of what is taken back that are held at once: a deep reorganisation may be of a million. */
+    /** Rows held in memory while undoing blocks. A deep reorganisation can affect a million. */
     private static final int ROWS_AT_ONCE = 1_000;
 
     private final Database database;
@@ -91,7 +91,7 @@ public final class SqlChainStore implements ChainStore {
     @Override
     public boolean advance(IndexCursor from, long keepHeight, List<ConnectedBlock> blocks) {
         return database.write(connection -> {
-            // First, so that of two explorers on one database the second waits here and then finds it moved.
+            // Runs first, so that a second explorer on the database blocks here and then sees the moved cursor.
             if (!lease.renew(connection) || !moveCursor(connection, from, blocks.getLast())) {
                 return false;
             }

@@ -20,18 +20,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** History in SQL that SQLite and PostgreSQL both take. */
+/** History in SQL that SQLite and PostgreSQL both support. */
 public final class SqlHistoryStore implements HistoryStore {
 
     private static final List<String> TABLES = List.of("told", "seen_block", "passport_page");
 
-    /** Rows of a table that one batch of forgetting looks at. */
+    /** Rows per table that one cleanup batch examines. */
     private static final int FORGET_AT_ONCE = 2_000;
 
-    /** Rows of a table that a write forgets at most, beside twice those that it adds: what ages while little comes. */
+    /**
+     * Rows per table that a write may delete in addition to twice those it adds. This removes expired rows under low
+     * load.
+     */
     private static final int FORGET_BESIDE = 100;
 
-    /** Most pages of one passport that are read: a bound on what a transaction that flaps for days costs. */
+    /**
+     * Maximum number of pages of one passport that are read: a bound on what a transaction that flaps for days costs.
+     */
     private static final int MAX_PAGES = 500;
 
     private static final String ADD_ARRIVALS = """
@@ -104,7 +109,7 @@ public final class SqlHistoryStore implements HistoryStore {
         });
     }
 
-    /** Whether these are not the notes that were kept last; they are those now. */
+    /** Records this batch as the last stored one. Returns false if it already was. */
     private static boolean isNew(Connection connection, HistoryBatch notes) throws SQLException {
         try (PreparedStatement name = connection.prepareStatement(NAME_NOTES)) {
             name.setString(1, notes.id());
@@ -160,7 +165,7 @@ public final class SqlHistoryStore implements HistoryStore {
         }
     }
 
-    /** Returns whether the block is kept already. What is known of it grows: a tree that forgot arrivals takes none from here. */
+    /** Returns whether the block is already stored. Stored arrivals are kept even if the tree has dropped them. */
     private static boolean addArrivals(Connection connection, BlockHash network, TreeBlock block) throws SQLException {
         String arrivals = HistoryJson.arrivals(block.arrivals());
         try (PreparedStatement add = connection.prepareStatement(ADD_ARRIVALS)) {

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 
-/** Reorganisations in SQL that SQLite and PostgreSQL both take. */
+/** Reorganisations in SQL that SQLite and PostgreSQL both support. */
 public final class SqlReorganisationStore implements ReorganisationStore {
 
     private static final String INSERT = """

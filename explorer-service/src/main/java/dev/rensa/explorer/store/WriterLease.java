@@ -11,15 +11,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to write the index and the history. On SQLite, which one process uses, it is always there. On PostgreSQL it is
- * a row that one explorer holds and each of its writes renews: another one takes it when it has not been renewed for so
- * long. Every write, except a requested rebuild, moves the row first and so holds its lock: who was passed
- * over while it slept finds that out before it has written anything. Only the database's clock counts. Safe for use by
- * several threads.
+ * The lease for writing the index and the history. On SQLite the single process always holds it. On PostgreSQL it is a
+ * row that each write renews, and another explorer takes it when it expires. Every write, except a requested rebuild,
+ * first updates and thus locks the row. An explorer that lost the lease during a pause therefore detects that before it
+ * writes. Only the database's clock is used. Thread-safe.
  */
 public final class WriterLease {
 
-    /** Shares of the lease after which it is renewed, or looked at: a quarter leaves room for a slow answer. */
+    /** The lease is renewed or checked after a quarter of its duration, which allows for a slow response. */
     private static final int LOOKS = 4;
 
     private static final String RENEW = "UPDATE index_writer SET expires_at = ? + {now} WHERE id = 1 AND holder = ?";
@@ -40,19 +39,22 @@ public final class WriterLease {
     private boolean held;
     private boolean closed;
 
-    /** Rises with each try to take the right that another one held last, or nobody: of a try that fails nobody knows its end. */
+    /**
+     * Increases with each attempt to acquire a lease that this explorer did not hold last, because the outcome of a
+     * failed attempt is unknown.
+     */
     private long term;
 
     private boolean looked;
     private long lookedNanos;
 
-    /** Why nobody knows who writes, since the last look; null when it is known. */
+    /** The failure of the last check; null if the writer is known. */
     private @Nullable IndexStoreException unknown;
 
     private record Holder(String id, boolean expired) {}
 
     /**
-     * A right that nobody has asked for yet.
+     * Creates a lease that is not acquired yet.
      *
      * @param lease how long a holder may be silent
      * @param nanoClock measures durations
@@ -63,16 +65,16 @@ public final class WriterLease {
         this.nanoClock = nanoClock;
     }
 
-    /** Whether this explorer may write, as far as it knows: nobody is asked and nothing is taken. */
+    /** Whether this explorer last knew itself to be the writer. Does not query the database or acquire the lease. */
     public synchronized boolean isHeld() {
         return !closed && (held || !database.dialect().isShared());
     }
 
     /**
-     * Whether this explorer may write; asks the database now and then, and takes the right when it is free.
+     * Whether this explorer may write. Checks the database periodically and acquires the lease if it is free.
      *
-     * @throws IndexStoreException if it is not known, from a look that failed until one that succeeds: no answer is not the
-     *     answer that another one writes
+     * @throws IndexStoreException after a failed check, until one succeeds; a failure does not mean that another
+     *     explorer is the writer
      */
     public synchronized boolean isMine() {
         if (closed || !database.dialect().isShared()) {
@@ -80,7 +82,7 @@ public final class WriterLease {
         }
         long now = nanoClock.getAsLong();
         if (!looked || now - lookedNanos >= leaseMillis * 1_000_000 / LOOKS) {
-            // Whatever the answer is, also none: a database that fails is not asked without end.
+            // Also applies if the check fails, so that a failing database is not queried continuously.
             looked = true;
             lookedNanos = now;
             look();
@@ -101,7 +103,7 @@ public final class WriterLease {
         }
     }
 
-    /** A look does not wait for the row; it is written only when there is something to gain. */
+    /** A read does not wait for the row lock. The row is written only if the lease can be acquired or renewed. */
     private boolean lookOrTake() {
         List<Holder> holders = database.query(
                 LOOK.replace("{now}", database.dialect().nowMillis()),
@@ -132,8 +134,8 @@ public final class WriterLease {
     }
 
     /**
-     * Renews the right within a write; false if it is another's by now, and then nothing may be written. After that the write
-     * holds the row's lock and must ask nothing more here: others wait here for the row.
+     * Renews the lease within a write. Returns false if another explorer holds it, and nothing may be written then. The
+     * write now holds the row lock and must not call this object again, because other threads wait here for the row.
      */
     synchronized boolean renew(Connection connection) throws SQLException {
         if (closed || !database.dialect().isShared()) {
@@ -144,7 +146,7 @@ public final class WriterLease {
         return held;
     }
 
-    /** The same for a write that is made for a term; false, too, if that is over. */
+    /** Renews the lease for a write bound to a term. Also returns false if the term has ended. */
     synchronized boolean renew(Connection connection, long madeFor) throws SQLException {
         return renew(connection) && term == madeFor;
     }
@@ -159,8 +161,8 @@ public final class WriterLease {
     }
 
     /**
-     * Gives the right up for good, for a stop: another explorer need not wait until it ends. Whatever still runs of this one
-     * writes no more.
+     * Releases the lease permanently at shutdown, so that another explorer need not wait for it to expire. Tasks that
+     * still run can no longer write.
      */
     public synchronized void giveUp() {
         closed = true;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Agreement(
         State state, long sinceMillis, @Nullable Head lastCommon, long depth, List<Branch> branches) {
 
-    /** What holds before a node has answered. */
+    /** The state before any node has responded. */
     static final Agreement WITHOUT_NODES = new Agreement(State.NONE, 0, null, 0, List.of());
 
     /** How the nodes' chains stand to one another. */
@@ -25,7 +25,7 @@ public record Agreement(
         NONE,
         /** Every node has the same tip. */
         ONE,
-        /** All tips lie on one chain, and some nodes have not its last blocks yet. */
+        /** All tips are on one chain, but some nodes lack its latest blocks. */
         LAGGING,
         /** Two nodes have chains that exclude each other. */
         SPLIT

@@ -66,7 +66,7 @@ final class AgreementJudge {
                 .findFirst()
                 .orElse(null);
         if (home == null && !known && parting == null && !branches.isEmpty()) {
-            // Below the window, or not fetched yet: nothing says that its chain is another one.
+            // The tip is below the window or not fetched yet, so there is no evidence of a fork.
             home = branches.getFirst();
         }
         if (home == null) {

@@ -14,10 +14,13 @@ final class BlockTree {
     /** How far below the best height blocks are kept: at 5 s a block a quarter of an hour, enough to watch a split. */
     static final int WINDOW_HEIGHTS = 200;
 
-    /** Most blocks: the window ten times over. Only a network of very many branches meets it; its lowest blocks leave. */
+    /**
+     * Maximum number of blocks, ten times the window. Only very many branches reach it. The lowest blocks are then
+     * evicted.
+     */
     static final int MAX_BLOCKS = 2_000;
 
-    /** Most nodes of which a block's arrival is noted; as many as are followed at once. */
+    /** Maximum number of nodes of which a block's arrival is noted; as many as are followed at once. */
     private static final int MAX_ARRIVALS = 128;
 
     private static final Comparator<TreeBlock> NEWEST_FIRST =
@@ -41,7 +44,7 @@ final class BlockTree {
         }
     }
 
-    /** Notes when a node took a block for its tip; the earliest time told stays. */
+    /** Records when a block became a node's tip. The earliest reported time is kept. */
     void arrived(BlockHash hash, String nodeKey, long millis) {
         blocks.computeIfPresent(hash, (_, block) -> {
             Map<String, Long> arrivals = new HashMap<>(block.arrivals());

@@ -10,12 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Where nodes' chains leave the best one, below what the tree holds: asked of the nodes by hashes at heights, each of which
- * halves what is left. Headers suffice, which every node has, also one that joined from a snapshot. Without it a long split would look like a node that lags. Safe for use by several threads.
+ * Finds forks below the tree by binary search over the nodes' block hashes. Otherwise a long split would look like a
+ * lagging node. It needs only headers, which even nodes that joined from a snapshot have. Thread-safe.
  */
 final class DeepForks {
 
-    /** How often one node's fork is looked for: some thirty short questions. */
+    /** Interval between searches for one node's fork. A search takes about thirty small requests. */
     private static final long LOOK_EVERY_MILLIS = 10_000;
 
     /** More nodes than are ever followed; beyond it everything is looked for again. */
@@ -70,7 +70,7 @@ final class DeepForks {
         if (isShared(height, client, best)) {
             return Optional.empty();
         }
-        // Block 0 is the network itself.
+        // Block 0 identifies the network, so it is always shared.
         long shared = 0;
         long different = height;
         while (different - shared > 1) {

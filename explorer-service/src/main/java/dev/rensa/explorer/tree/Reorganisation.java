@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param network block 0's hash
  * @param nodeKey the node's identity
- * @param node what it calls itself
+ * @param node its self-reported name
  * @param timeMillis when the node changed, by its own clock; when this was noticed, if only polling showed it.
  *     Milliseconds since 1970-01-01 UTC
  * @param fork the last block that both branches share

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReorganisationWatch implements ObservationListener {
 
-    /** Most changes that polling found and of which an event may still tell. */
+    /** Maximum number of changes found by polling that an event may still report. */
     private static final int MAX_POLLED = 1_000;
 
     private final Supplier<TreeSnapshot> tree;
@@ -32,7 +32,7 @@ public final class ReorganisationWatch implements ObservationListener {
 
     private final Consumer<Reorganisation> found;
 
-    /** A watch that looks blocks up in the tree, which must have been told of a status before this is. */
+    /** Creates a watch that looks up blocks in the tree. The tree must receive each status first. */
     public ReorganisationWatch(Supplier<TreeSnapshot> tree, Consumer<Reorganisation> found) {
         this.tree = tree;
         this.found = found;

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A block that some node has, on whatever branch.
  *
- * @param work cumulative, up to and with this block
+ * @param work cumulative, up to and including this block
  * @param miner address of the account that receives the reward
  * @param arrivals when each node, by its key, took it for its tip, in milliseconds since 1970-01-01 UTC by this
  *     explorer's clock, earliest first; only of nodes that were watched at that moment

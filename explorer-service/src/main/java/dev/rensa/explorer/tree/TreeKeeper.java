@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeKeeper implements ObservationListener {
 
-    /** Most bytes of blocks that one walk fetches: with the largest blocks two. The next status goes on from there. */
+    /** Maximum bytes per walk, equal to two of the largest blocks. The walk continues at the next status. */
     private static final long MAX_WALK_BYTES = 64L * 1024 * 1024;
 
     /** How often a node is asked for its other branches, whose blocks never become anybody's tip. */
     private static final long FORKS_EVERY_MILLIS = 10_000;
 
-    /** Most branches taken from one answer; a node lists the heaviest first. */
+    /** Maximum number of branches taken from one answer; a node lists the heaviest first. */
     private static final int MAX_FORKS = 20;
 
     /** An arrival counts when the node was seen this short a time before: otherwise it may have had the block for long. */
@@ -56,7 +56,7 @@ public final class TreeKeeper implements ObservationListener {
     private final ReentrantLock walking = new ReentrantLock();
     private @Nullable BlockHash network;
 
-    /** Of the tree as it is; absent when it has changed since one was asked for. */
+    /** The cached snapshot; absent if the tree has changed since. */
     private @Nullable TreeSnapshot latest;
 
     private final TreeListener listener;
@@ -155,7 +155,7 @@ public final class TreeKeeper implements ObservationListener {
         return now;
     }
 
-    /** Who stands with whom, whatever the tips are. */
+    /** The grouping of nodes by branch, regardless of their tips. */
     private static Set<Set<String>> sides(Agreement judged) {
         Set<Set<String>> sides = new HashSet<>();
         for (Agreement.Branch branch : judged.branches()) {
@@ -219,8 +219,8 @@ public final class TreeKeeper implements ObservationListener {
     }
 
     /**
-     * Goes down from a tip until the window's end, and fetches what the tree lacks. One walk at a time, for nodes share
-     * most blocks; who waits too long leaves it to its next status.
+     * Walks from a tip to the end of the window and fetches missing blocks. Walks run one at a time, because nodes
+     * share most blocks. A walk that waits too long is retried at the next status.
      */
     private void walk(Report report, BlockHash tip, Work tipWork, NodeClient client) throws NodeTroubleException {
         if (!takeTurn()) {
@@ -241,7 +241,7 @@ public final class TreeKeeper implements ObservationListener {
                     work = parent.get().work();
                     continue;
                 }
-                // Fetched also when an event told of it: only the header says how much of the work is its own.
+                // Fetch it even if an event reported it, because only the header gives the block's own work.
                 Optional<Block> fetched = client.block(hash);
                 if (fetched.isEmpty() || !fetched.get().hash().equals(hash)) {
                     return;

@@ -1,17 +1,17 @@
 package dev.rensa.explorer.tree;
 
-/** Who is told what happens to the tree; called on the followers' threads, and must not wait. */
+/** Receives changes of the tree on the followers' threads. It must not block. */
 public interface TreeListener {
 
-    /** One that nobody listens with. */
+    /** A listener that does nothing. */
     TreeListener NONE = new TreeListener() {};
 
-    /** A watched node took a block for its tip that none had before. */
+    /** A block became the tip of a watched node for the first time. */
     default void blockSeen(TreeBlock block) {}
 
     /** A watched node took a block for its tip; told once for each of them, and after {@link #blockSeen} for the first. */
     default void blockArrived(TreeBlock block, String nodeKey, long millis) {}
 
-    /** The nodes agree, lag or are split now, and were not so before; or they are split along another line. */
+    /** The agreement state changed, or the nodes are split into different groups. */
     default void agreementChanged(Agreement agreement) {}
 }

@@ -3,7 +3,7 @@ package dev.rensa.explorer.tree;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
 
-/** What is remembered of an earlier life: blocks with their arrivals. May ask a database; fails never. */
+/** Provides blocks and arrivals from before a restart. It may query a database and never throws. */
 public interface TreeMemory {
 
     /** One that remembers nothing. */

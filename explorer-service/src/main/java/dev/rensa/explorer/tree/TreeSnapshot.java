@@ -19,7 +19,7 @@ public final class TreeSnapshot {
     /**
      * A snapshot of the given blocks.
      *
-     * @param lowestHeight where the window ends: what lies below was forgotten, not never there
+     * @param lowestHeight where the window ends: lower blocks exist but were evicted
      */
     public TreeSnapshot(List<TreeBlock> newestFirst, long lowestHeight) {
         this.newestFirst = List.copyOf(newestFirst);
@@ -75,7 +75,7 @@ public final class TreeSnapshot {
         return lastCommon(branch(one), other);
     }
 
-    /** The same for a branch whose blocks are known already: of fifty nodes most are compared with one. */
+    /** Takes a branch whose blocks are already collected, because most nodes are compared with the same branch. */
     Optional<TreeBlock> lastCommon(Set<BlockHash> branch, BlockHash other) {
         TreeBlock block = byHash.get(other);
         while (block != null && !branch.contains(block.hash())) {

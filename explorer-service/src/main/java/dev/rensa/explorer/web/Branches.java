@@ -8,7 +8,7 @@ import io.quarkus.qute.TemplateExtension;
 @TemplateExtension
 final class Branches {
 
-    /** Colours there are; more branches than that share the last one. */
+    /** Number of colours. Further branches share the last one. */
     static final int COLOURS = 5;
 
     private Branches() {}

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.TEXT_HTML)
 public class ChainPages {
 
-    /** Points of the balance's chart: what its width can tell apart. */
+    /** Number of points that fit the width of the balance chart. */
     private static final int BALANCES = 120;
 
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
@@ -143,7 +143,7 @@ public class ChainPages {
         return found.results().isEmpty() && !english.equals(found.query()) ? search.search(english) : found;
     }
 
-    /** Everything else, so that a mistyped address meets a page that helps. */
+    /** Serves a helpful error page for all other paths. */
     @GET
     @Path("{path: .+}")
     public Response nothingHere(@Context HttpServerRequest request, @PathParam("path") String path) {

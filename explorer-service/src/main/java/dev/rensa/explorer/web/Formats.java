@@ -33,7 +33,7 @@ final class Formats {
         return coins(BigInteger.valueOf(mon));
     }
 
-    /** The same for a sum of a long life. */
+    /** Formats a lifetime total as coins. */
     static String coins(BigInteger mon) {
         BigDecimal coins = new BigDecimal(mon, Amount.COIN_DECIMALS).stripTrailingZeros();
         int decimals = Math.max(0, coins.scale());
@@ -45,7 +45,7 @@ final class Formats {
         return new BigDecimal(mon, Amount.COIN_DECIMALS).toPlainString();
     }
 
-    /** Mon as coins, with the sign of what came or went. */
+    /** Formats mon as coins with a sign. */
     static String signedCoins(long mon) {
         return (mon > 0 ? "+" : "") + coins(mon).replace('-', '−');
     }
@@ -163,7 +163,7 @@ final class Formats {
         return String.format(Locale.ROOT, percent > 0 && percent < 1 ? "%.2f %%" : "%.1f %%", percent);
     }
 
-    /** A large number with a letter for its power: {@code 950}, {@code 12.3 k}, {@code 4.5 M}. */
+    /** A large number with an SI prefix: {@code 950}, {@code 12.3 k}, {@code 4.5 M}. */
     static String magnitude(double number) {
         if (number < 1_000) {
             return String.format(Locale.ROOT, number < 100 ? "%.1f" : "%.0f", number);

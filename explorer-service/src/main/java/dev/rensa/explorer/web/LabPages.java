@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The page of the lab. What it shows is whole without JavaScript; its orders go to the API, and need it. */
+/** The lab page. It displays without JavaScript, but its commands need JavaScript to call the API. */
 @Path("/lab")
 @Produces(MediaType.TEXT_HTML)
 public class LabPages {

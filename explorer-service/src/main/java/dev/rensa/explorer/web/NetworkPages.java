@@ -23,7 +23,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of the network as a whole. Each is whole without JavaScript, and each error is a page too. */
+/** The network overview pages. They work without JavaScript, and errors are rendered as pages. */
 @Path("/")
 @Produces(MediaType.TEXT_HTML)
 public class NetworkPages {
@@ -140,7 +140,7 @@ public class NetworkPages {
         });
     }
 
-    /** Every block is on one node before it is on all: only nodes that stay behind are worth a word. */
+    /** Every block takes time to propagate, so only nodes that stay behind are reported. */
     static AgreementInfo calm(AgreementInfo agreement) {
         boolean passing = agreement.state().equals("lagging")
                 && System.currentTimeMillis() - agreement.sinceMillis() < PASSING_LAG_MILLIS;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the next block will hold if it is found now, by the mempool of the node with the best chain: miners take the highest
- * fee a byte first.
+ * What the next block will hold if it is found now, by the mempool of the node with the best chain: miners take the
+ * highest fee per byte first.
  *
  * @param capacity most bytes of transactions that a block may hold
  * @param bytes of the transactions that wait and fit

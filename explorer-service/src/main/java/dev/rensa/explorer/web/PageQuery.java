@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a page's address whose parameters mean nothing, with a page that names the parameter. */
+/** Rejects a page URL with an invalid parameter. The error page names the parameter. */
 public final class PageQuery {
 
     private final PageRenderer desk;
@@ -20,7 +20,7 @@ public final class PageQuery {
         this.desk = desk;
     }
 
-    /** Lets every address pass that can be understood, and all of the API's. */
+    /** Accepts valid page URLs and all API requests. */
     @ServerRequestFilter
     public @Nullable Response check(UriInfo uri, HttpServerRequest request) {
         return QueryRules.isApi(uri)
@@ -41,6 +41,6 @@ public final class PageQuery {
             MultivaluedMap<String, String> query, String name, Predicate<String> known, String names) {
         return Optional.ofNullable(query.getFirst(name))
                 .filter(known.negate())
-                .map(_ -> ProblemException.badRequest("invalid-" + name, name + " is " + names + "."));
+                .map(_ -> ProblemException.badRequest("invalid-" + name, name + " must be " + names + "."));
     }
 }

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Makes a page for its reader; what cannot be shown becomes a page that says why. */
+/** Renders a page, or an error page with the reason. */
 @ApplicationScoped
 class PageRenderer {
 
@@ -98,8 +98,8 @@ class PageRenderer {
     }
 
     /**
-     * Leads a reader from a page beside the first one to another path of the explorer. The address is relative, because only the
-     * browser knows below which path a proxy serves the explorer.
+     * Redirects from a top-level page to another path. The URL is relative, because only the browser knows the path
+     * prefix of a proxy.
      */
     static Response.ResponseBuilder lead(String path) {
         return Response.status(Response.Status.SEE_OTHER).header(HttpHeaders.LOCATION, "." + path);

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction's time line: a row a node, a mark a stamp. Time runs by its logarithm, for nodes hear of a transaction within
- * milliseconds and mine it seconds later.
+ * A transaction's timeline, with one row per node and one mark per stamp. The scale is logarithmic, because nodes
+ * receive a transaction within milliseconds and mine it seconds later.
  *
  * @param width of the drawing in its own units, which are pixels at full size
  */
@@ -34,7 +34,7 @@ public record PassportDrawing(List<Row> rows, List<Tick> ticks, int width, int h
     /** A line of the scale. */
     public record Tick(int x, long millis) {}
 
-    /** Null if no node told of the transaction. */
+    /** Null if no node reported the transaction. */
     @TemplateExtension(matchName = "drawing")
     static @Nullable PassportDrawing of(PassportInfo passport) {
         Long first = passport.firstSeenMillis();

@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers language and colours in cookies, for readers without JavaScript too, and leads back. */
+/** Stores the language and theme in cookies and redirects back. Works without JavaScript. */
 @Path("/preferences")
 public class Preferences {
 
-    /** Longest address that is led back to: none of ours is longer. */
+    /** Maximum length of a redirect target. No explorer URL is longer. */
     private static final int MAX_PATH = 2_000;
 
     private static final Pattern OWN_PATH = Pattern.compile("/(?![/\\\\])[^\\\\\\s\\p{Cntrl}]*");
@@ -38,7 +38,7 @@ public class Preferences {
         return answer.build();
     }
 
-    /** A path of this explorer, so that nobody can use it to lead readers elsewhere; the first page for anything else. */
+    /** Accepts only paths of this explorer, to prevent open redirects. Falls back to the home page. */
     private static String own(@Nullable String to) {
         if (to == null
                 || to.length() > MAX_PATH

@@ -26,8 +26,7 @@ record Reader(Locale locale, String theme, boolean chosen, String here) {
     private static final List<String> THEMES = List.of("light", "dark", "system");
 
     /**
-     * The language that the address names, else the one chosen before, else the first of the browser's that we speak, else
-     * English.
+     * Uses the language in the URL, then the saved choice, then the browser's first supported language, then English.
      */
     static Reader of(HttpServerRequest request) {
         String kept = cookie(request, THEME_COOKIE);

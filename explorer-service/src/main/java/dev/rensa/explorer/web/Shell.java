@@ -45,8 +45,8 @@ public record Shell(
     }
 
     /**
-     * The way from the page to the explorer's first page, for all that it links to. It is relative, so it also holds where a proxy
-     * serves the explorer below a path of its own and takes that path off.
+     * The relative path to the home page, used as the base of all links. It also works behind a proxy that strips a
+     * path prefix.
      */
     public String root() {
         String path = address.split("[?#]", 2)[0];

@@ -31,7 +31,7 @@ public record TreeDrawing(
     /** A deeper disagreement is folded, so that the fork and all tips stay on the screen. */
     static final int UNFOLDED_DEPTH = 4;
 
-    /** Most rows. Further branches are left out; the API has them all. */
+    /** Maximum number of rows. Further branches are left out; the API has them all. */
     static final int ROWS = 6;
 
     // The template drawing.html uses the same sizes.
@@ -126,7 +126,7 @@ public record TreeDrawing(
                 .toList();
     }
 
-    /** The branch of each block that some node's chain holds: of those that share it, the best. */
+    /** Maps each block on a node's chain to the best branch that contains it. */
     private static Map<String, String> branches(List<TreeBlockInfo> blocks, AgreementInfo agreement) {
         Map<String, TreeBlockInfo> byHash = new HashMap<>();
         blocks.forEach(block -> byHash.put(block.hash(), block));

@@ -71,7 +71,7 @@ class ExactInputTest {
                     .statusCode(400)
                     .contentType(Problem.MEDIA_TYPE)
                     .body("code", equalTo("out-of-range"))
-                    .body("detail", containsString(name + " is a "));
+                    .body("detail", containsString(name + " must be a "));
         }
         given().urlEncodingEnabled(false)
                 .get(path + "?" + name + "=")
@@ -89,8 +89,8 @@ class ExactInputTest {
         /api/events?types=block,blok                | invalid-types      | types
         /api/reorganisations?after=                 | empty-parameter    | after
         /api/replay?after=5                         | invalid-cursor     | after
-        /api/replay?from=9&to=8                     | out-of-range       | from is 0
-        /api/lab/odds?share=x&attackers=y           | out-of-range       | share is
+        /api/replay?from=9&to=8                     | out-of-range       | from must be between 0
+        /api/lab/odds?share=x&attackers=y           | out-of-range       | share must be
         """)
     void shouldRefuseParametersThatWouldHaveToBeGuessed(String path, String code, String words) {
         get(path)
@@ -103,16 +103,16 @@ class ExactInputTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        /miners?blocks=abc                          | blocks is a whole number
+        /miners?blocks=abc                          | blocks must be a whole number
         /charts?blocks=                             | blocks is empty
         /charts?blocks=120&blocks=1000              | blocks is given more than once
         /blocks?from=                               | from is empty
         /blocks?from=x                              | not a height
         /block/1?start=x                            | not a position
-        /tree?after=x                               | after is
-        /?lang=fr                                   | lang is `en` or `ja`
-        /preferences?theme=purple&to=/              | theme is `light`
-        /preferences?lang=fr                        | lang is `en` or `ja`
+        /tree?after=x                               | after must be
+        /?lang=fr                                   | lang must be `en` or `ja`
+        /preferences?theme=purple&to=/              | theme must be `light`
+        /preferences?lang=fr                        | lang must be `en` or `ja`
         """)
     void shouldShowAPageThatNamesTheParameter(String path, String words) {
         String page = given().redirects()

@@ -269,8 +269,8 @@ class ExplorerApiTest {
                     /api/block-height/31                        | 404 | unknown-block      | height 31
                     /api/block-height/1.5                       | 400 | invalid-height     | `1.5`
                     /api/block/5                                | 400 | invalid-hash       | 64 hexadecimal digits
-                    /api/block/UNKNOWN                          | 404 | unknown-block      | No node
-                    /api/block/UNKNOWN/txs                      | 404 | unknown-block      | No node
+                    /api/block/UNKNOWN                          | 404 | unknown-block      | No monitored node
+                    /api/block/UNKNOWN/txs                      | 404 | unknown-block      | No monitored node
                     /api/block/TIP/txs/x                        | 400 | invalid-position   | `x`
                     /api/block/TIP/txs/1                        | 404 | position-beyond-block | 0 transactions
                     /api/tx/zz                                  | 400 | invalid-hash       | 64 hexadecimal digits
@@ -281,14 +281,14 @@ class ExplorerApiTest {
                     /api/address/ALICE/history?after=x          | 400 | invalid-height     | whole number
                     /api/address/ALICE/balances?points=1        | 400 | out-of-range       | from 2 to 1000
                     /api/replay?limit=0                         | 400 | out-of-range       | from 1 to 2000
-                    /api/replay?from=5&to=4                     | 400 | out-of-range       | from is 0
-                    /api/replay?after=x                         | 400 | invalid-cursor     | page before
-                    /api/block/UNKNOWN/arrivals                 | 404 | unknown-block      | none was watched
-                    /api/search                                 | 400 | empty-query        | what to look for
-                    /api/search?q=%20                           | 400 | empty-query        | what to look for
+                    /api/replay?from=5&to=4                     | 400 | out-of-range       | from must be between 0
+                    /api/replay?after=x                         | 400 | invalid-cursor     | previous page
+                    /api/block/UNKNOWN/arrivals                 | 404 | unknown-block      | no node was monitored
+                    /api/search                                 | 400 | empty-query        | query is missing
+                    /api/search?q=%20                           | 400 | empty-query        | query is missing
                     /api/search?q=%00%F0%9F%92%A9'%22           | 200 |                    |
                     /api/nothing                                | 404 | not-found          | openapi
-                    /api                                        | 404 | not-found          | nothing
+                    /api                                        | 404 | not-found          | does not exist
                     """)
     void shouldAnswerBadInputWithAProblemThatHelps(String path, int status, String code, String words) {
         String url = path.replace("UNKNOWN", UNKNOWN).replace("TIP", TIP).replace("ALICE", address(ALICE));

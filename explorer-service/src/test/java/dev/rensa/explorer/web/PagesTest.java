@@ -151,7 +151,7 @@ class PagesTest {
         problem("/tx/1", 400, "64 hexadecimal digits");
         problem("/address/rns1pwrong", 400, "is not an address");
         problem("/nowhere/at/all", 404, "There is nothing at /nowhere/at/all");
-        problem("/search?q=", 400, "Say what to look for");
+        problem("/search?q=", 400, "The query is missing");
         problem("/blocks?from=x", 400, "is not a height");
         problem("/block/5?start=x", 400, "is not a position");
     }

@@ -62,7 +62,7 @@ public final class DatabaseTransaction {
         }
     }
 
-    /** Undoes what is open, and leaves the connection as the pool lent it. */
+    /** Rolls back any open transaction and restores the connection's original state. */
     public static void rollBack(Connection connection) throws SQLException {
         connection.rollback();
         try {

@@ -164,7 +164,7 @@ public final class ContractFilter implements OASFilter {
         return component.declaringClass().field(component.name());
     }
 
-    /** An enumeration stands for itself, because the document's writer leaves null out of it. */
+    /** Enumerations are handled separately, because the document writer omits null from them. */
     private static Schema orNull(Schema property) {
         if (property.getRef() != null || property.getType() == null || property.getEnumeration() != null) {
             return OASFactory.createSchema()
@@ -200,9 +200,7 @@ public final class ContractFilter implements OASFilter {
                                 .content(content));
     }
 
-    /**
-     * OpenAPI 3.1 has no word for the parts of a stream, so tools take the schema of the whole for that of one event.
-     */
+    /** OpenAPI 3.1 cannot describe stream items, so tools treat the response schema as the schema of one event. */
     private static void describeEvents(Operation operation) {
         operation.getResponses().getAPIResponses().values().stream()
                 .map(APIResponse::getContent)

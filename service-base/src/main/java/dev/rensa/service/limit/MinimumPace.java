@@ -26,7 +26,7 @@ public final class MinimumPace {
     }
 
     /**
-     * Counts the time since the last call. What holds now is assumed to have held all that time, so this is called at
+     * Accounts for the time since the last call. It assumes that the current state applied throughout, so call it at
      * short intervals.
      *
      * @param crowded whether others wait

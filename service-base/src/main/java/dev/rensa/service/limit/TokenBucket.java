@@ -9,7 +9,7 @@ public final class TokenBucket {
     private long filledNanos;
 
     /**
-     * Begins with what it is given.
+     * Creates a bucket with an initial number of units.
      *
      * @param units saved at the beginning
      * @param nowNanos a time as {@link System#nanoTime} counts it

@@ -36,7 +36,7 @@ public final class WorkLoop implements AutoCloseable {
     }
 
     /**
-     * The same with something to do at the end.
+     * Prepares a thread with a final action.
      *
      * @param last runs on the loop's thread after the last step
      */

@@ -83,7 +83,7 @@ public final class NodeCalls {
     }
 
     /**
-     * Gives the node something to do.
+     * Sends a command to the node.
      *
      * @throws NodeRefusalException if the node refuses and says why
      */
@@ -97,7 +97,7 @@ public final class NodeCalls {
         }
     }
 
-    /** The same for a call that answers later. */
+    /** The asynchronous variant. */
     public <T> T await(Supplier<CompletionStage<@Nullable T>> call) throws NodeTroubleException, NodeRefusalException {
         try {
             return present(call.get().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS));
@@ -178,7 +178,7 @@ public final class NodeCalls {
                     return "the node at " + url + " gave no answer within " + timeout.toMillis() + " ms";
                 }
                 default -> {
-                    // A wrapper: the reason lies deeper.
+                    // This exception is a wrapper. Its cause has the reason.
                 }
             }
         }

@@ -15,7 +15,7 @@ public final class NodeRefusalException extends Exception {
         this.problem = problem;
     }
 
-    /** The node's own words, with its reason code. */
+    /** The node's message and reason code. */
     public Problem problem() {
         return problem;
     }

@@ -14,7 +14,7 @@ public final class AdminKey {
         this.expected = hash(key);
     }
 
-    /** Whether a caller brought this key. Hashes have one length, so the time taken reveals nothing about the key. */
+    /** Whether a caller presented this key. Hashes have a fixed length, so timing reveals nothing about the key. */
     public boolean matches(@Nullable String given) {
         return given != null && MessageDigest.isEqual(expected, hash(given));
     }

@@ -8,12 +8,12 @@ import java.util.HexFormat;
 /** Groups the IP addresses that a single client can choose freely. */
 public final class AddressGroup {
 
-    /** An end site has a network of 64 bits at least to itself (RFC 6177), with 2^64 addresses. */
+    /** An end site has at least a /64 network (RFC 6177), with 2^64 addresses. */
     private static final int SITE_BYTES = 8;
 
     private AddressGroup() {}
 
-    /** The address itself, or of an IPv6 address its network of 64 bits. What is no numeric address stands for itself. */
+    /** Returns the /64 network of an IPv6 address. Any other address or text is returned unchanged. */
     public static String of(String address) {
         try {
             return InetAddress.ofLiteral(address) instanceof Inet6Address wide

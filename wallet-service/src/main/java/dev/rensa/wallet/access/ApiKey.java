@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param name for people and for the logs of who did what, 1 to 100 characters
  * @param hash SHA-256 of the secret in hexadecimal
  * @param createdBy who made it
- * @param revokedAtMillis since when it opens nothing any more
+ * @param revokedAtMillis when it was revoked
  */
 public record ApiKey(
         String id,
@@ -23,7 +23,7 @@ public record ApiKey(
     /** Longest name in characters. */
     public static final int MAX_NAME_LENGTH = 100;
 
-    /** Whether it opens anything. */
+    /** Whether the key is valid. */
     public boolean active() {
         return revokedAtMillis == null;
     }

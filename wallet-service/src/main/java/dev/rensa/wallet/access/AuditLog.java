@@ -32,7 +32,7 @@ public final class AuditLog {
     }
 
     /**
-     * Carries out an order and adds its line, both or neither: no order stands that nobody gave.
+     * Applies a change and adds its audit entry atomically, so that every change has a recorded actor.
      *
      * @param order writes to the store on the present thread; false if it changed nothing, and nothing is added then
      * @return what the order returned
@@ -47,7 +47,7 @@ public final class AuditLog {
         });
     }
 
-    /** The same for an order that always changes something. */
+    /** Applies and audits a change that always modifies something. */
     public void order(String actor, String action, String detail, Runnable order) {
         order(actor, action, detail, () -> {
             order.run();

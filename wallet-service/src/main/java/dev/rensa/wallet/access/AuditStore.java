@@ -9,7 +9,7 @@ public interface AuditStore {
 
     void add(AuditEntry entry);
 
-    /** Makes one of all that the work writes on its thread: all of it is there, or nothing. */
+    /** Runs all writes that the work makes on this thread in one transaction. */
     <T> T together(Supplier<T> work);
 
     /**

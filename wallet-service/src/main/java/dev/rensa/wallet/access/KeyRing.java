@@ -15,10 +15,13 @@ import java.util.UUID;
  */
 public final class KeyRing {
 
-    /** Name of the key that the configuration brings. */
+    /** Name of the configured key. */
     public static final String CONFIGURED = "configured-admin";
 
-    /** Most keys: they are all held in memory. Of the revoked ones the oldest leave first; the log remembers them. */
+    /**
+     * Maximum number of keys, which are all in memory. The oldest revoked keys are deleted first and remain in the
+     * audit log.
+     */
     static final int MAX_KEYS = 10_000;
 
     private final ApiKeyStore store;
@@ -52,7 +55,7 @@ public final class KeyRing {
         refresh();
     }
 
-    /** Whether nobody needs a key: then this machine alone is served. */
+    /** Whether no key is required. Only local requests are accepted in that case. */
     public boolean isOpen() {
         return activeByHash.isEmpty() && !adminsElsewhere;
     }
@@ -64,7 +67,7 @@ public final class KeyRing {
                 : Optional.ofNullable(activeByHash.get(KeySecret.hash(secret)));
     }
 
-    /** Whether a key that was found still opens what it opened. */
+    /** Whether a previously found key is still valid. */
     public boolean holds(ApiKey key) {
         return key.equals(activeByHash.get(key.hash()));
     }
@@ -72,8 +75,8 @@ public final class KeyRing {
     /**
      * Makes a key.
      *
-     * @throws AccessRefusedException if it is the first and no administrator's, bears the name of the configured one, or
-     *     there are too many
+     * @throws AccessRefusedException if it is the first key and lacks the admin role, has the name of the configured
+     *     key, or there are too many
      */
     public synchronized Created create(String name, Role role, String by) {
         if (isOpen() && role != Role.ADMIN) {
@@ -109,7 +112,7 @@ public final class KeyRing {
     }
 
     /**
-     * Revokes a key: from now on it opens nothing; on other replicas from their next refresh on.
+     * Revokes a key. This takes effect immediately here, and on other replicas at their next refresh.
      *
      * @return false if there is no active key of this id
      * @throws AccessRefusedException if nobody who may administer would be left
@@ -133,7 +136,7 @@ public final class KeyRing {
         return store.list();
     }
 
-    /** Reads the store again; one at a time, or a list read before a key was revoked would take its place again. */
+    /** Reloads the keys. Refreshes run one at a time, so that a stale list cannot restore a revoked key. */
     public synchronized void refresh() {
         Map<String, ApiKey> fresh = new HashMap<>();
         store.list().stream().filter(ApiKey::active).forEach(key -> fresh.put(key.hash(), key));

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 /** Secrets of API keys. They have 256 random bits, so one SHA-256 protects them as well as a slow hash would. */
 public final class KeySecret {
 
-    /** What a secret begins with, so that scanners find one that was published by mistake. */
+    /** The prefix of secrets, which lets scanners find leaked ones. */
     public static final String PREFIX = "rnsk_";
 
     /** Shortest secret that an operator may choose, in characters. */
@@ -29,7 +29,7 @@ public final class KeySecret {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** What is kept of a secret. */
+    /** Returns the hash that is stored for a secret. */
     public static String hash(String secret) {
         return HexFormat.of().formatHex(Sha256.hash(secret.getBytes(StandardCharsets.UTF_8)));
     }

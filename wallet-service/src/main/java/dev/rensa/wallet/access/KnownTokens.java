@@ -11,14 +11,14 @@ public final class KnownTokens {
     /** Guarded by itself. */
     private final LinkedHashSet<String> hashes = new LinkedHashSet<>();
 
-    /** Whether it held. */
+    /** Whether the token was recently verified. */
     public boolean contains(String hash) {
         synchronized (hashes) {
             return hashes.contains(hash);
         }
     }
 
-    /** Keeps in mind whether it held. */
+    /** Records the result of verifying a token. */
     public void learn(String hash, boolean held) {
         synchronized (hashes) {
             if (!held) {

@@ -15,7 +15,7 @@ public final class RateLimiter {
 
     private final LongSupplier nanoTime;
 
-    /** Least recently used leaves first. Guarded by itself. */
+    /** The least recently used entry is evicted first. Guarded by itself. */
     private final Map<String, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 

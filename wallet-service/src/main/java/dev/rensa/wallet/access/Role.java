@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 public enum Role {
     /** Sees wallets, balances and transfers. */
     READER,
-    /** Moves money within the wallets' policies, and whatever a reader may. */
+    /** Sends funds within the wallets' policies. Includes the reader role. */
     SPENDER,
     /** Reads, and approves or refuses the transfers of others. */
     APPROVER,
-    /** Makes wallets, policies and keys, locks and unlocks, and whatever all others may. */
+    /** Creates wallets, policies and keys, and locks and unlocks the vault. Includes all other roles. */
     ADMIN;
 
     /** The name in the API, in the database and in a token's claim. */

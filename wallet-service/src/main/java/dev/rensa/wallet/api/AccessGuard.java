@@ -113,7 +113,7 @@ class AccessGuard {
                 : addresses.take("unknown:" + group, settings.unknownPerSecond());
     }
 
-    /** Only what was checked tells anything: many answers need no check. */
+    /** Record a result only if the token was checked. Many responses need no check. */
     private void learn(String token, RoutingContext request) {
         if (TokenCheck.held(request)) {
             tokens.learn(token, true);

@@ -5,10 +5,10 @@ import java.util.Set;
 /**
  * Settings for access control and rate limits.
  *
- * @param allowedHosts names beside this machine's own under which clients of this machine may call, in lower case
+ * @param allowedHosts additional host names that local clients may use, in lower case
  * @param tokens whether OIDC tokens are taken
- * @param requestsPerSecond most requests a second of one who is known, by key, by token, or as this machine
- * @param unknownPerSecond most requests a second of one address without a key that holds
+ * @param requestsPerSecond maximum requests per second of one key, one token or the local machine
+ * @param unknownPerSecond maximum requests per second of one address without a valid key
  */
 public record AccessSettings(
         Set<String> allowedHosts, boolean tokens, double requestsPerSecond, double unknownPerSecond) {

@@ -34,19 +34,19 @@ public final class ApiDescription implements OASFilter {
     /** Statuses get their schema by {@link ContractFilter}, which runs later. */
     static final int BEFORE_THE_CONTRACT = 10;
 
-    /** An address of any network, in lower or upper case; the checksum is beyond a pattern. */
+    /** An address of any network, in lower or upper case. A pattern cannot verify the checksum. */
     static final String ADDRESS = "^([a-z]{1,16}1[ac-hj-np-z02-9]{59}|[A-Z]{1,16}1[AC-HJ-NP-Z02-9]{59})$";
 
-    /** The address of the development network's faucet: what is paid to it by mistake is not lost. */
+    /** The address of the development network's faucet, so that accidental payments are not lost. */
     static final String EXAMPLE_ADDRESS = "rns1p5az389tn2d5l9mxleq5upam5az80zvpaledj7pxm42es556alhtqd0av5m";
 
-    /** A name for people: something to see, and no control character. */
+    /** A display name has a visible character and no control character. */
     static final String NAME = "^[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*$";
 
     private static final String API_KEY = "ApiKey";
     private static final String TOKEN = "Token";
 
-    /** A parameter by its name, or by an operation and its name where that is another one. */
+    /** Parameters by name, or by operation and name if the operation gives the name another meaning. */
     private static final Map<String, Parameter> PARAMETERS = Map.ofEntries(
             Map.entry("limit", parameter("Maximum number of entries per page", integer(1, 1000))),
             Map.entry(
@@ -132,7 +132,7 @@ public final class ApiDescription implements OASFilter {
         }
     }
 
-    /** A text in whatever encoding its type names, and forms, whose fields must all be there. */
+    /** Text uses the encoding that its media type names. All fields of a form are required. */
     private static void describeBody(Operation operation) {
         if (operation.getRequestBody() != null) {
             operation.getRequestBody().getContent().getMediaTypes().forEach((type, media) -> {
@@ -157,7 +157,7 @@ public final class ApiDescription implements OASFilter {
         }
     }
 
-    /** Keeps what the operation says itself, but for the framework's own words. */
+    /** Keeps the operation's own description unless it is the framework's default. */
     private static void describeStatus(Operation operation, String status, String codes) {
         var known = operation.getResponses().getAPIResponse(status);
         if (known == null) {
@@ -169,7 +169,7 @@ public final class ApiDescription implements OASFilter {
         }
     }
 
-    /** Each role as a key's, or as a token's. */
+    /** Each role can come from a key or a token. */
     private static void describeRoles(Operation operation) {
         if (operation.getSecurity() == null) {
             return;

@@ -26,7 +26,7 @@ class ApiPaths {
     private final OpenApiDocumentService description;
     private final ObjectMapper json;
 
-    /** Read at the first question: the description is complete once the service has started. */
+    /** Loaded on first use, because the description is complete only after startup. */
     private volatile @Nullable List<Template> templates;
 
     ApiPaths(OpenApiDocumentService description, ObjectMapper json) {

@@ -30,7 +30,7 @@ public final class ApprovalRequests {
         this.clock = clock;
     }
 
-    /** What an earlier request of this name was put aside as, if it was. */
+    /** Returns the approval created by an earlier request with this idempotency key, if any. */
     Optional<Approval> earlier(BlockHash network, Wallet wallet, String hash, @Nullable String key) {
         Optional<Approval> earlier = key == null
                 ? Optional.empty()
@@ -46,9 +46,9 @@ public final class ApprovalRequests {
     }
 
     /**
-     * Puts a transfer aside that a second person must approve.
+     * Stores a transfer that a second person must approve.
      *
-     * @return how it stands; empty if it needs nobody's approval
+     * @return the approval; empty if none is needed
      */
     Optional<Approval> hold(
             BlockHash network,
@@ -92,7 +92,7 @@ public final class ApprovalRequests {
         return meanwhile;
     }
 
-    /** What was asked for. */
+    /** Returns the original request. */
     Requests.NewTransfer read(Approval approval) {
         try {
             return json.readValue(approval.request(), Requests.NewTransfer.class);

@@ -144,8 +144,8 @@ public class ApprovalResource {
         audit.order(
                 actor,
                 "transfer-approved",
-                "approval " + asked.id() + ", asked for by " + asked.requestedBy()
-                        + (asked.restored() ? ", known not to be paid by the former wallet" : ""),
+                "approval " + asked.id() + ", requested by " + asked.requestedBy()
+                        + (asked.restored() ? ", confirmed as not paid by the original wallet" : ""),
                 () -> approvals.approve(asked.id(), actor, clock.millis()));
         Approval approval = find(approvalId);
         if (!approval.state().equals(Approval.APPROVED)) {
@@ -191,7 +191,7 @@ public class ApprovalResource {
         boolean refused = audit.order(
                 actor,
                 action,
-                "approval " + asked.id() + ", asked for by " + asked.requestedBy(),
+                "approval " + asked.id() + ", requested by " + asked.requestedBy(),
                 () -> approvals.refuse(asked.id(), actor, clock.millis()));
         Approval now = find(asked.id());
         if (!refused) {

@@ -64,7 +64,7 @@ public class BackupResource {
     private final AuditLog audit;
     private final Caller caller;
 
-    /** One at a time: each takes 64 MiB for the passphrase, and the disk. */
+    /** Only one runs at a time, because each uses the disk and 64 MiB for key derivation. */
     private final Semaphore turn = new Semaphore(1);
 
     public BackupResource(

@@ -29,17 +29,17 @@ final class BackupViews {
     }
 
     /**
-     * What came in.
+     * A summary of the restored data.
      *
-     * @param heldTransfers transfers that were not signed in the backup: they wait to be found on the chain, released or
-     *     cancelled
+     * @param heldTransfers transfers that were not signed in the backup: they wait to be found on the chain, released
+     *     or cancelled
      * @param openTransfers transfers that were signed and not final: they are looked up on the chain and go on
-     * @param warning what to see to now
+     * @param warning what the operator must do next
      */
     record RestoredView(int wallets, int transfers, int heldTransfers, int openTransfers, String warning) {}
 
     /**
-     * Held transfers that go on.
+     * The result of releasing held transfers.
      *
      * @param held those that stay held: nodes have transactions of their accounts that this wallet does not know
      */

@@ -57,7 +57,7 @@ class BodyLimit {
         request.next();
     }
 
-    /** A body that does not tell its length is bounded while it is read. */
+    /** A body without a declared length is limited while it is read. */
     private static void bound(RoutingContext request) {
         request.put(VertxHttpRecorder.MAX_REQUEST_SIZE_KEY, limit(request));
         request.next();

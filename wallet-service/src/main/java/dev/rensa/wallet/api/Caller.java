@@ -37,7 +37,7 @@ public class Caller {
     }
 
     /**
-     * Who listens for longer than a call takes.
+     * The caller of a long-lived stream.
      *
      * @param stillHolds whether the caller is still authorised: a key until it is revoked, a token until it expires, a
      *     local caller until the first key exists
@@ -63,7 +63,7 @@ public class Caller {
         SecurityIdentity caller = identity.getIdentity();
         String name = caller.getPrincipal() == null ? "" : caller.getPrincipal().getName();
         String known = caller.getAttribute(ATTRIBUTE);
-        // An issuer may name its people as it likes; what the log cannot keep becomes a mark there.
+        // An issuer can use any subject. Characters that the log cannot store are replaced.
         String actor = known == null ? TOKEN + name.replace('\0', '?') : known;
         return actor.length() > MAX_LENGTH ? actor.substring(0, MAX_LENGTH) : actor;
     }

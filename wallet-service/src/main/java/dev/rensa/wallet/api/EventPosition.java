@@ -17,7 +17,7 @@ record EventPosition(@Nullable Long epoch, long sequence) {
 
     private static final Pattern FORM = Pattern.compile("(?:([0-9]{1,18})-)?([0-9]{1,18})");
 
-    /** Reads an id, or a number alone; what is neither is a place in no log. */
+    /** Parses an event id or a plain number. Any other text gives a position that matches no log. */
     static EventPosition of(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
@@ -27,17 +27,16 @@ record EventPosition(@Nullable Long epoch, long sequence) {
         return new EventPosition(epoch == null ? null : Long.parseLong(epoch), Long.parseLong(parts.group(2)));
     }
 
-    /** Whether the log that stands there now has it. */
+    /** Whether the current log contains this position. */
     boolean isWithin(EventPosition now) {
         return sequence >= 0 && sequence <= now.sequence && (epoch == null || epoch.equals(now.epoch));
     }
 
-    /** Another place of the same log. */
+    /** Returns another position in the same log. */
     EventPosition at(long other) {
         return new EventPosition(epoch, other);
     }
 
-    /** The id. */
     @Override
     public String toString() {
         return epoch + "-" + sequence;

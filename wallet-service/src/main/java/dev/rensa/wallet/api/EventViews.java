@@ -12,7 +12,7 @@ final class EventViews {
 
     private EventViews() {}
 
-    /** That something is missing before the next event; what it was is not known. */
+    /** Reports that unknown events were missed before the next event. */
     @Schema(maxProperties = 0)
     record GapView() {}
 
@@ -27,9 +27,9 @@ final class EventViews {
      * An immutable event of a received payment. {@code GET /wallets/{walletId}/received/{id}} returns the current
      * state.
      *
-     * @param sequence its place among all steps
+     * @param sequence its sequence number
      * @param type {@code received.mined}, {@code received.final} or {@code received.orphaned}
-     * @param id the transaction's id; of a reward its block's hash
+     * @param id the transaction's id; for a reward, the block hash
      * @param kind {@code payment} or {@code reward}
      * @param sender absent for a reward
      * @param version steps of this payment so far
@@ -60,7 +60,7 @@ final class EventViews {
     /**
      * An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state.
      *
-     * @param sequence its place among all steps
+     * @param sequence its sequence number
      * @param type {@code transfer.} and the state that it came to
      * @param version steps of this transfer before it
      * @param cause a sentence of the audit log

@@ -66,12 +66,12 @@ public final class Faucet {
         }
     }
 
-    /** The database holds something else now. */
+    /** Called after the content of the database was replaced. */
     void forget() {
         wallet = null;
     }
 
-    /** Takes back what was counted, as nothing was paid for it. */
+    /** Refunds the quota of a request that paid nothing. */
     void giveBack(String client, PublicKey recipient, Amount amount) {
         clients.giveBack(client, 1);
         recipients.giveBack(recipient.toHex(), amount.mon());

@@ -81,7 +81,7 @@ public class FaucetResource {
             }
             return WalletTransferResource.accepted(acceptance, presenter);
         } catch (StoreException | WriterTimeoutException e) {
-            // It may have been paid all the same.
+            // The transfer may still have been paid.
             throw e;
         } catch (RuntimeException e) {
             if (counted) {

@@ -67,7 +67,7 @@ final class KeyViews {
         }
     }
 
-    /** A name for people, 1 to 100 characters. */
+    /** A display name, 1 to 100 characters. */
     record NewLabel(
             @Schema(
                     required = true,

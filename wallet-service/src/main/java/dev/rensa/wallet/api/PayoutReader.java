@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses payouts and reports the error of each invalid line. */
 final class PayoutReader {
 
-    /** Wrong lines that an answer names; the rest are counted. */
+    /** Maximum number of invalid lines that a response lists. The rest are only counted. */
     private static final int MAX_NAMED = 20;
 
     private static final Sheet.Columns COLUMNS = new Sheet.Columns(
@@ -32,7 +32,7 @@ final class PayoutReader {
             Set.of("recipient", "amount", "coins", "memo", "fee"),
             Pattern.compile("\\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}", Pattern.CASE_INSENSITIVE));
 
-    /** White space that web pages and spreadsheets leave around an address, and that nobody sees. */
+    /** Invisible white space that web pages and spreadsheets leave around an address. */
     private static final Pattern AROUND = Pattern.compile("^[\\p{Z}\\p{Cf}\\s]+|[\\p{Z}\\p{Cf}\\s]+$");
 
     private static final Pattern NO_FRACTION = Pattern.compile("\\.0+$");
@@ -60,7 +60,7 @@ final class PayoutReader {
     }
 
     /**
-     * The lines of a table with a line that names its columns, as RFC 4180 has it or as spreadsheets save it.
+     * Parses a table with a header row, in RFC 4180 format or as spreadsheets save it.
      *
      * @param charset name of its encoding, if the sender gave one
      */
@@ -107,7 +107,7 @@ final class PayoutReader {
         return orders;
     }
 
-    /** Tells a repeated payout from another one. */
+    /** Distinguishes a repeated payout from a different one. */
     static String hash(List<String> lines) {
         MessageDigest digest = Sha256.newDigest();
         lines.forEach(line -> digest.update((line + "\n").getBytes(StandardCharsets.UTF_8)));

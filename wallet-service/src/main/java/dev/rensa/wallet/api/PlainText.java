@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 class PlainText {
 
-    /** What is wrong with such a text. */
+    /** The error message for text that contains U+0000. */
     static final String FORBIDDEN = "must not contain the character U+0000";
 
     /** Runs after the request limits and before the body is read. */
@@ -32,7 +32,7 @@ class PlainText {
         filters.register(PlainText::check, BEFORE_READING);
     }
 
-    /** Whether a text holds it. */
+    /** Whether a text contains U+0000. */
     static boolean isForbidden(String text) {
         return text.indexOf('\0') >= 0;
     }
@@ -48,7 +48,7 @@ class PlainText {
         request.next();
     }
 
-    /** Reads texts of JSON. */
+    /** Deserialises JSON strings. */
     static final class Reader extends StdScalarDeserializer<String> {
 
         @Serial

@@ -14,8 +14,8 @@ final class PolicyViews {
     /**
      * What a wallet may spend. Sums are in mon, fees included; what is left out is not limited.
      *
-     * @param maxTransfer most of one transfer
-     * @param maxDay most within any 24 hours
+     * @param maxTransfer limit per transfer
+     * @param maxDay limit within any 24 hours
      * @param approvalAbove larger transfers need another person's approval
      * @param recipients addresses that may be paid, at most 1,000; anybody when left out. An empty list means the same,
      *     and is refused where it would remove the last recipient

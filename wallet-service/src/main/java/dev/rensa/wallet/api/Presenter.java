@@ -32,7 +32,7 @@ public final class Presenter {
     /**
      * Makes a presenter.
      *
-     * @param followedHeight height up to which transfers' states tell the chain
+     * @param followedHeight height up to which transfer states reflect the chain
      * @param fallbackPrefix prefix of addresses until a node has reported the network's
      */
     public Presenter(Nodes nodes, String fallbackPrefix, LongSupplier followedHeight) {
@@ -41,7 +41,7 @@ public final class Presenter {
         this.followedHeight = followedHeight;
     }
 
-    /** Height up to which the wallet has read the chain; null before its first look. */
+    /** Height up to which the wallet has read the chain; null before its first poll. */
     @Nullable
     Long followedHeight() {
         long height = followedHeight.getAsLong();
@@ -128,7 +128,7 @@ public final class Presenter {
                 seen == null ? null : seen.nextNonce());
     }
 
-    /** As it stands now. */
+    /** The transfer in its current state. */
     Views.TransferView transfer(Transfer transfer, @Nullable List<TransferEvent> history) {
         return view(
                 transfer,

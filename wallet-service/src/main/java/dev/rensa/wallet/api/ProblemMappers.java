@@ -172,7 +172,7 @@ class ProblemMappers {
         };
     }
 
-    /** The framework says so of some paths whose method is the only thing wrong. */
+    /** The framework also reports this for some valid paths with an unsupported method. */
     private Response notFound(ContainerRequestContext request) {
         return paths.at(request.getUriInfo().getPath()).isEmpty()
                 ? answer(404, "not-found", "this path does not exist: see /q/openapi")
@@ -189,7 +189,7 @@ class ProblemMappers {
                 .build();
     }
 
-    /** Names the types that the path takes; so does the header Accept (RFC 9110, 15.5.16). */
+    /** Lists the supported media types in the message and in the Accept header (RFC 9110, 15.5.16). */
     private Response unsupported(ContainerRequestContext request) {
         ApiPaths.Operation operation = paths.at(request.getUriInfo().getPath()).get(request.getMethod());
         Set<String> types = operation == null || operation.bodies().isEmpty()
@@ -210,7 +210,7 @@ class ProblemMappers {
         return answer(500, "internal-error", "internal error; see the wallet's log");
     }
 
-    /** The framework has no public type for a malformed form. What a disk throws is not the caller's fault. */
+    /** The framework has no public type for a malformed form. Disk errors are not client errors. */
     private static boolean isOfTheFormParser(Exception e) {
         StackTraceElement[] trace = e.getStackTrace();
         return trace.length > 0 && trace[0].getClassName().startsWith(FORM_PARSER);
@@ -227,7 +227,7 @@ class ProblemMappers {
         return answer(400, ApiProblem.MALFORMED, describe(e));
     }
 
-    /** Says where, never what: the text may hold a mnemonic. */
+    /** Reports only the position of the error, because the content may include a mnemonic. */
     private static String describe(JsonProcessingException e) {
         String field = e instanceof MismatchedInputException mismatch ? path(mismatch.getPath()) : "";
         if (e instanceof UnrecognizedPropertyException unknown) {

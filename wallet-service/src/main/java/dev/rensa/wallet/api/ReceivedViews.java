@@ -13,7 +13,7 @@ final class ReceivedViews {
     /**
      * A payment or mining reward to an account.
      *
-     * @param id the transaction's id; of a reward its block's hash
+     * @param id the transaction's id; for a reward, the block hash
      * @param kind {@code payment}, or {@code reward} for subsidy and fees of a block that the account mined
      * @param sender absent for a reward
      * @param memo what the sender wrote

@@ -27,12 +27,12 @@ final class RequestReader {
     /** Longest decimal text that is looked at: 2⁶³ − 1 mon takes 20 characters. */
     private static final int MAX_COINS_LENGTH = 40;
 
-    /** Few enough for a long. */
+    /** This many digits fit in a long. */
     private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
     private RequestReader() {}
 
-    /** The body, which must be there. */
+    /** Returns the body, which is required. */
     static <T> T body(@Nullable T body) {
         if (body == null) {
             throw ApiProblem.malformed("the body is empty: send a JSON object");
@@ -59,7 +59,7 @@ final class RequestReader {
                 memo);
     }
 
-    /** Tells a fee. */
+    /** Estimates a fee. */
     interface FeeAdvice {
         Amount of(@Nullable String urgency, int bytes);
     }
@@ -146,7 +146,7 @@ final class RequestReader {
         return key;
     }
 
-    /** A name for people, without white space around it. */
+    /** A display name, without white space around it. */
     static String label(@Nullable String label, String field, int most) {
         String text = label == null ? "" : label.strip();
         if (text.isEmpty() || text.length() > most || text.chars().anyMatch(Character::isISOControl)) {
@@ -175,7 +175,7 @@ final class RequestReader {
         throw ApiProblem.malformed("the parameter `" + name + "` must be an integer from " + least + " to " + most);
     }
 
-    /** A switch in a query, which is off when left out. */
+    /** Parses a boolean query parameter. The default is false. */
     static boolean flag(@Nullable String text, String name) {
         if (text == null || text.equalsIgnoreCase("false")) {
             return false;
@@ -186,7 +186,10 @@ final class RequestReader {
         throw ApiProblem.malformed("the parameter `" + name + "` must be `true` or `false`");
     }
 
-    /** Tells a repeated request from another one. Left-out fields count as left out, not as their defaults of today. */
+    /**
+     * Distinguishes a repeated request from a different one. Omitted fields count as omitted, not as their current
+     * defaults.
+     */
     static String hash(int account, Requests.NewTransfer request, Order order) {
         String text = String.join(
                 "|",

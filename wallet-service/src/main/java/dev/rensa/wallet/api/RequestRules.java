@@ -14,7 +14,7 @@ final class RequestRules {
     /** No text has the character U+0000. */
     static final String PLAIN = "^[^\\x00]*$";
 
-    /** Nor is one in a query only white space. */
+    /** A query parameter also must not be blank. */
     static final String NOT_BLANK = "^[^\\x00]*[^\\x00\\t-\\r\\x1c-\\x20][^\\x00]*$";
 
     private final Map<String, Schema> schemas;
@@ -23,7 +23,7 @@ final class RequestRules {
         this.schemas = schemas;
     }
 
-    /** Completes the schemas of requests, which are called after something new. */
+    /** Completes the request schemas, which are recognised by their names. */
     static void describe(Map<String, Schema> schemas) {
         schemas.forEach((name, schema) -> {
             if (name.startsWith("New") || name.equals("Unlock")) {

@@ -15,10 +15,10 @@ final class Requests {
 
     private Requests() {}
 
-    /** Most mon that a limit may have. */
+    /** Maximum value of a limit, in mon. */
     static final String MOST = "9223372036854775807";
 
-    /** Most mon of a transfer and of a fee, so that both together are a number of mon too. */
+    /** Maximum amount and maximum fee, in mon. Their sum cannot overflow. */
     static final String MOST_AMOUNT = "9000000000000000000";
 
     static final String MOST_FEE = "200000000000000000";
@@ -27,9 +27,9 @@ final class Requests {
     static final String COINS = "^([0-9]{1,10}|[1-8][0-9]{10})([.][0-9]{1,8})?$";
 
     /**
-     * A wallet to be made: with fresh words, with words that exist already, or of addresses that are only watched.
+     * A request to create a wallet from a new mnemonic, an existing mnemonic or watch-only addresses.
      *
-     * @param label for people, 1 to 100 characters
+     * @param label display name, 1 to 100 characters
      * @param mnemonic BIP-39 words to import; fresh ones are made without
      * @param words how many fresh words, 12 or 24; 12 when left out
      * @param passphrase optional BIP-39 passphrase of up to 256 characters; it is needed to restore the wallet

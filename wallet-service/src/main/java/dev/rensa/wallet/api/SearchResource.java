@@ -47,7 +47,7 @@ public class SearchResource {
                     + "listed but cause no events.")
     @APIResponse(
             responseCode = "202",
-            description = "It begins",
+            description = "The search has started",
             content = @Content(schema = @Schema(implementation = ReceivedViews.SearchView.class)))
     @APIResponse(responseCode = "503", description = "no-node")
     public Response start() {

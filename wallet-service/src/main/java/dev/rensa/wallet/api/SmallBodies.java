@@ -19,13 +19,13 @@ class SmallBodies {
     /** Largest body in bytes that is read before authentication. A transfer with the longest memo needs half of it. */
     static final int MAX_BYTES = 4096;
 
-    /** Longest wait for its end, as long as the framework waits for other bodies. */
+    /** Timeout for reading the body. It equals the framework's timeout for other bodies. */
     private static final long MAX_WAIT_MILLIS = 60_000;
 
     /** Runs after the body limit and the rate limit. */
     private static final int AFTER_THE_LIMITS = 0;
 
-    /** Digits of a length that is looked at. */
+    /** Maximum number of digits in a length. */
     private static final int MAX_DIGITS = 4;
 
     private final BodyHandler reader = BodyHandler.create(false).setBodyLimit(MAX_BYTES);

@@ -23,7 +23,7 @@ class StrictJson implements ObjectMapperCustomizer {
                 .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
         mapper.registerModule(new SimpleModule("plain text").addDeserializer(String.class, new PlainText.Reader()));
-        // An empty text would become null, and null a limit that is not set.
+        // An empty string would become null, which means no limit.
         for (LogicalType type : List.of(LogicalType.Integer, LogicalType.Float, LogicalType.Boolean)) {
             mapper.coercionConfigFor(type)
                     .setAcceptBlankAsEmpty(true)

@@ -15,7 +15,7 @@ class TokenCheck implements SecurityIdentityAugmentor {
 
     private static final String HELD = "rensa.token-held";
 
-    /** Whether the token of this request was checked, and holds. */
+    /** Whether the token of this request was verified. */
     static boolean held(RoutingContext request) {
         return request.get(HELD) != null;
     }

@@ -59,7 +59,7 @@ public final class TransferService {
     /**
      * Makes the service.
      *
-     * @param validBlocks blocks from now during which a transfer may be mined that does not tell until when
+     * @param validBlocks default validity of a transfer, in blocks from now
      */
     public TransferService(
             Wallets wallets,
@@ -88,7 +88,7 @@ public final class TransferService {
         this.approvals = approvals;
     }
 
-    /** The network, without which nothing can be promised. */
+    /** Returns the network, which must be known before a transfer is accepted. */
     Network network() {
         return nodes.network()
                 .orElseThrow(() -> new NodeUnavailableException(
@@ -110,10 +110,9 @@ public final class TransferService {
     }
 
     /**
-     * A transfer as it is asked for, with what this moment adds to it: fee, last height, and the wallet's policy, if one
-     * was ever set.
+     * A transfer request with its resolved fee, last valid height and wallet policy, if any.
      *
-     * @param hash tells a repeated request from another one
+     * @param hash distinguishes a repeated request from a different one
      */
     record Asked(
             Wallet wallet,
@@ -127,7 +126,7 @@ public final class TransferService {
             @Nullable String idempotencyKey,
             String actor) {
 
-        /** What the policy counts it under. */
+        /** The name under which the policy counts this request. */
         String name() {
             return idempotencyKey == null
                     ? UUID.randomUUID().toString()
@@ -157,7 +156,7 @@ public final class TransferService {
                 actor);
     }
 
-    /** Puts a transfer aside that its wallet's policy wants approved; empty if it needs nobody's approval. */
+    /** Stores a transfer for approval if its wallet's policy requires that; empty otherwise. */
     Optional<Approval> hold(Asked asked) {
         Wallet wallet = asked.wallet();
         if (asked.policy().isEmpty()) {
@@ -190,14 +189,14 @@ public final class TransferService {
     }
 
     /**
-     * Makes the transfer that an approval is about, under the name that was asked for, or else the approval's own: tried
-     * again, by two at once, or beside the request that asked for it, it is still one transfer.
+     * Creates the transfer of an approval. It uses the request's idempotency key, or else a key derived from the
+     * approval. Retries, concurrent approvals and a repeated request therefore create only one transfer.
      */
     Acceptance approved(Wallet wallet, Approval approval) {
         return transfer(read(wallet, approvals.read(approval), name(approval), approval.requestedBy()), approval.id());
     }
 
-    /** The space keeps clients from it: no Idempotency-Key of theirs may have one. */
+    /** Clients cannot use this key, because an Idempotency-Key must not contain a space. */
     static String name(Approval approval) {
         return approval.idempotencyKey() == null ? "approval " + approval.id() : approval.idempotencyKey();
     }
@@ -231,7 +230,7 @@ public final class TransferService {
         return acceptance;
     }
 
-    /** Takes back what was counted if it is certain that nothing was promised. */
+    /** Releases the counted amount if it is certain that nothing was accepted. */
     private <T> T promised(Optional<String> counted, Supplier<T> work) {
         try {
             return work.get();
@@ -313,14 +312,14 @@ public final class TransferService {
         return new Spending(order.recipient(), order.cost().mon());
     }
 
-    /** Needs no policy's leave: it ends a payment, and costs a fee that is a tenth higher. */
+    /** Skips the policy check, because cancelling ends a payment and costs only a fee that is 10% higher. */
     Transfer cancel(Transfer transfer, String actor) {
         requirePresent("this transfer", transfer.network());
         wallets.requireUnlocked();
         return WriterReplies.await(changes.cancel(transfer, actor));
     }
 
-    /** Refuses what belongs to a network that the nodes are not of. */
+    /** Rejects an item that belongs to a different network than the nodes. */
     void requirePresent(String what, BlockHash network) {
         BlockHash present = network().hash();
         if (!network.equals(present)) {
@@ -331,7 +330,7 @@ public final class TransferService {
         }
     }
 
-    /** Who asks for an urgency must get it; who asks for nothing pays the minimum while no node can advise. */
+    /** An explicit urgency requires an estimate. Other requests pay the minimum fee if no node provides one. */
     private Amount fee(@Nullable String urgency, int bytes) {
         try {
             return fees.estimate(urgency == null ? DEFAULT_URGENCY : urgency, bytes)

@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransferStreams implements AutoCloseable {
 
-    /** Listeners at once. */
+    /** Maximum number of concurrent listeners. */
     static final int MAX_LISTENERS = 256;
 
-    /** Listeners of one caller at once: nobody takes the places of all others. */
+    /** Maximum number of listeners per caller, so that one caller cannot take all slots. */
     static final int MAX_LISTENERS_A_CALLER = 64;
 
-    /** Steps read for a listener at once. */
+    /** Number of events per read. */
     private static final int PAGE = 200;
 
-    /** Listeners that read at once: the database's connections are for payments first. */
+    /** Maximum number of concurrent reads, which leaves database connections for payments. */
     private static final int MAX_READS = 2;
 
     /** Lines that a listener may request in advance. A connection requests them one at a time. */
@@ -48,14 +48,14 @@ public final class TransferStreams implements AutoCloseable {
     private final TransferFeed feed;
     private final long heartbeatMillis;
 
-    /** How many listen, by who they are. Guarded by itself. */
+    /** Number of listeners by caller. Guarded by itself. */
     private final Map<String, Integer> listeners = new HashMap<>();
 
     private final Semaphore reads = new Semaphore(MAX_READS);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition news = lock.newCondition();
 
-    /** Where the log stood at the last look. Guarded by {@link #lock}. */
+    /** The log position at the last poll. Guarded by {@link #lock}. */
     private @Nullable EventPosition latest;
 
     private volatile boolean stopping;
@@ -74,15 +74,15 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /**
-     * Something to be sent.
+     * A line to send.
      *
      * @param place the position from which the listener can resume after this line
-     * @param notice null for a sign of life
+     * @param notice null for a heartbeat
      * @param gap whether the listener's position was not in this log
      */
     record Line(EventPosition place, @Nullable Notice notice, boolean gap) {}
 
-    /** How many listen. */
+    /** Returns the number of listeners. */
     public int listenerCount() {
         synchronized (listeners) {
             return listeners.values().stream().mapToInt(Integer::intValue).sum();
@@ -90,7 +90,7 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /**
-     * A stream. It ends when its listener may not call any more.
+     * Opens a stream, which ends when its listener is no longer authorised.
      *
      * @param after the place that the listener saw last; null for all from now on
      */
@@ -128,7 +128,7 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    /** Takes a place; it is given back when the stream ends. */
+    /** Acquires a slot, which is released when the stream ends. */
     private boolean seat(String name) {
         synchronized (listeners) {
             boolean room = hasRoom(name);
@@ -176,7 +176,7 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    /** Where the log stands. A restored wallet has another log, so both numbers must be of one. */
+    /** Returns the log position. A restore replaces the log, so both numbers must come from the same log. */
     private EventPosition now() {
         EventPosition place;
         do {
@@ -195,8 +195,7 @@ public final class TransferStreams implements AutoCloseable {
         while (!stopping && !listener.emitter().isCancelled() && listener.who().holds()) {
             TransferFeed.Page page = read(place.sequence(), listener.filter());
             if (!isOfThisLog(place)) {
-                // The wallet was restored from a backup: the page may be of either log, and the number is of the
-                // former.
+                // A backup was restored. The page may come from either log, and the number belongs to the old one.
                 place = now();
                 if (!listener.tell(new Line(place, null, true))) {
                     return;
@@ -233,7 +232,7 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    /** Waits for something new, for a heartbeat at most. */
+    /** Waits for a new event, for at most one heartbeat interval. */
     private void awaitBeyond(EventPosition place) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(heartbeatMillis);
         lock.lockInterruptibly();

@@ -45,7 +45,7 @@ final class Views {
     /**
      * An account of a wallet.
      *
-     * @param label for people
+     * @param label display name
      * @param path BIP-32 path below the mnemonic, where there is one
      * @param publicKey x-only key in hexadecimal
      */
@@ -168,7 +168,7 @@ final class Views {
      *
      * @param ready whether a transfer could be accepted now
      * @param openTransfers transfers that are not final yet
-     * @param followedHeight height up to which the wallet has read the chain, absent before its first look
+     * @param followedHeight height up to which the wallet has read the chain, absent before its first poll
      * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
      * @param caller the client, as approvals and the audit log name it
      */

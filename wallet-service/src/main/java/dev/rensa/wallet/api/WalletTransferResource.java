@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "transfers")
 public class WalletTransferResource {
 
-    /** Header that names a request, so that a repeated one is answered and not paid again. */
+    /** Header that identifies a request, so that a repeated request is not paid again. */
     static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-    /** Header that tells a first answer from a repeated one. */
+    /** Header that marks a replayed response. */
     static final String REPLAYED = "Idempotency-Replayed";
 
     private static final int MAX_PAGE = 1000;
@@ -173,7 +173,7 @@ public class WalletTransferResource {
                 .build();
     }
 
-    /** Names its type, which would be worked out of the request's headers each time otherwise. */
+    /** Sets the media type explicitly, to avoid content negotiation on every request. */
     static Response accepted(Acceptance acceptance, Presenter presenter) {
         return Response.accepted(presenter.accepted(acceptance.transfer()))
                 .type(MediaType.APPLICATION_JSON_TYPE)

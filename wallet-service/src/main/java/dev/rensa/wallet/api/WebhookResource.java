@@ -47,7 +47,7 @@ public class WebhookResource {
     /** States of deliveries that can be asked for. */
     static final Set<String> STATES = Set.of(Delivery.WAITING, Delivery.DEAD);
 
-    /** As many digits as are read. */
+    /** The largest number with 18 digits, which is the limit of the parser. */
     static final long MAX_SEQUENCE = 999_999_999_999_999_999L;
 
     private final Webhooks webhooks;
@@ -224,7 +224,7 @@ public class WebhookResource {
     }
 
     private static List<String> given(List<String> types) {
-        // An empty name would be left out, and no name at all means every type.
+        // An empty name would be dropped, and an empty list selects every type.
         if (types.stream().anyMatch(type -> type == null || type.isBlank())) {
             throw ApiProblem.malformed("the field `types` must be a list of event types");
         }

@@ -16,7 +16,7 @@ final class WebhookViews {
     /**
      * A webhook to be made.
      *
-     * @param label for people, 1 to 100 characters
+     * @param label display name, 1 to 100 characters
      * @param url http or https, at most 2,000 characters, of a host that the operator allows
      * @param types event types to send, such as {@code received.final} or {@code received}; all if omitted
      * @param walletId sends only the events of this wallet

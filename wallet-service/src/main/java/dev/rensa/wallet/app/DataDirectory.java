@@ -25,11 +25,11 @@ final class DataDirectory {
 
     private final Path directory;
 
-    /** Kept so that it is not given back before the process ends. */
+    /** This reference keeps the lock until the process ends. */
     @SuppressWarnings("unused")
     private @Nullable FileLock held;
 
-    /** Makes the directory when it is not there, for its owner alone. */
+    /** Creates the directory if it is missing, accessible only to its owner. */
     DataDirectory(Path directory) {
         this.directory = directory.toAbsolutePath();
         try {
@@ -56,8 +56,8 @@ final class DataDirectory {
     }
 
     /**
-     * Keeps other processes from the database file for as long as this one lives: two writers of one SQLite file would each
-     * take the other's transfers for its own.
+     * Locks the database file until this process ends. Two writers of one SQLite file would each process the other's
+     * transfers.
      */
     void lock() {
         Path file = directory.resolve("wallet.lock");
@@ -88,8 +88,8 @@ final class DataDirectory {
     }
 
     /**
-     * The secret that the configuration names, or one that is kept beside the data; none where a passphrase that is not
-     * configured opens the vault.
+     * Returns the configured secret, or the one in the data directory. Returns none if the vault needs a passphrase
+     * that is not configured.
      */
     Optional<MasterSecret> masterSecret(WalletConfig config, Optional<VaultRecord> vault, SecureRandom random) {
         if (config.passphrase().isPresent() && config.masterSecretFile().isPresent()) {

@@ -72,7 +72,10 @@ class EventWiring {
         streams.close();
     }
 
-    /** The wait for running requests comes next: a stream would outlast it. Its listener goes on at another replica. */
+    /**
+     * Shutdown next waits for running requests, and a stream would not end in time. Listeners resume on another
+     * replica.
+     */
     void endStreams(@Observes ShutdownDelayInitiatedEvent event, TransferStreams streams) {
         streams.close();
     }

@@ -31,12 +31,15 @@ class ScheduledJobs {
         this.dispatcher = dispatcher;
     }
 
-    /** Opens database and vault before the first request, so that a wrong secret ends the start and not a payment. */
+    /**
+     * Opens the database and the vault before the first request, so that a wrong secret fails startup instead of a
+     * payment.
+     */
     void start(@Observes StartupEvent event) {
         nodes.health();
     }
 
-    /** Apart from the looks at nodes, which must not wait for a name server. */
+    /** Runs separately from node health checks, which must not wait for DNS. */
     @Scheduled(
             every = "${rensa.wallet.discovery-interval:5s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
@@ -54,7 +57,7 @@ class ScheduledJobs {
         tracker.round();
     }
 
-    /** Tells webhooks of what happened. */
+    /** Delivers events to webhooks. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tellWebhooks() {
         dispatcher.round();
@@ -68,7 +71,7 @@ class ScheduledJobs {
         ring.refresh();
     }
 
-    /** Asks whether it is locked, and so locks a vault whose time is over. */
+    /** Checking the state locks a vault whose unlock period has expired. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void lockInTime() {
         vault.isLocked();

@@ -25,7 +25,7 @@ final class Storage {
         this.freeBytes = freeBytes;
     }
 
-    /** Why nothing can be written, if nothing can. */
+    /** Returns why the database is not writable, if it is not. */
     Optional<String> trouble() {
         long free = freeBytes.getAsLong();
         if (free < LEAST_FREE_BYTES) {
@@ -35,6 +35,6 @@ final class Storage {
         if (!database.isReachable()) {
             return Optional.of("the database does not answer");
         }
-        return database.whyNotWritable().map(why -> "nothing can be written to the database: " + why);
+        return database.whyNotWritable().map(why -> "the database is not writable: " + why);
     }
 }

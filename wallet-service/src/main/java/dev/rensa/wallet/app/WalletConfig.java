@@ -25,11 +25,11 @@ public interface WalletConfig {
      */
     Optional<List<String>> dnsNames();
 
-    /** Time between two times that the names are resolved, at least 1 s. */
+    /** Interval between DNS lookups, at least 1 s. */
     @WithDefault("5s")
     Duration discoveryInterval();
 
-    /** The only network that is served, as block 0's hash; whichever the nodes are of when it is left out. */
+    /** The only network to serve, as the hash of block 0. The default is the network of the nodes. */
     Optional<String> networkHash();
 
     /** URL of the explorer as a browser reaches it. With it, the page links payments to the explorer. */
@@ -49,7 +49,7 @@ public interface WalletConfig {
     @WithDefault("6")
     int confirmations();
 
-    /** Blocks from now during which a transfer may be mined that does not tell until when; about 80 minutes. */
+    /** Default validity of a transfer, in blocks from now; about 80 minutes. */
     @WithDefault("1000")
     int validBlocks();
 
@@ -57,21 +57,21 @@ public interface WalletConfig {
     @WithDefault("rns")
     String addressPrefix();
 
-    /** Time between two looks at the nodes, at least 1 s. */
+    /** Interval between node health checks, at least 1 s. */
     @WithDefault("2s")
     Duration healthInterval();
 
-    /** Time between two looks at the chain, at least 1 s. */
+    /** Interval between polls of the chain, at least 1 s. */
     @WithDefault("1s")
     Duration trackInterval();
 
-    /** Time after which a transaction that a node does not have is brought to it again. */
+    /** Time after which a transaction is resubmitted to a node that lacks it. */
     @WithDefault("5s")
     Duration resubmitInterval();
 
     /**
-     * With PostgreSQL: how long a replica may be silent before another one takes its accounts, at least 2 s. Longer than
-     * any pause of a process that lives.
+     * With PostgreSQL: how long a replica may be unresponsive before another one takes its accounts, at least 2 s. It
+     * must exceed any pause of a healthy process.
      */
     @WithDefault("10s")
     Duration lease();
@@ -88,7 +88,7 @@ public interface WalletConfig {
 
     Postgresql postgresql();
 
-    /** The database for more than one replica; without it the data lie in one SQLite file in the data directory. */
+    /** The database for multiple replicas. The default is one SQLite file in the data directory. */
     interface Postgresql {
 
         /** Whether it is used. */
@@ -130,19 +130,19 @@ public interface WalletConfig {
     /** The development network's faucet. */
     interface Faucet {
 
-        /** Whether it serves; it never does on another network. */
+        /** Whether the faucet is enabled. It is always disabled on other networks. */
         @WithDefault("true")
         boolean enabled();
 
-        /** Most mon of one request: 10,000 coins. */
+        /** Maximum number of mon of one request: 10,000 coins. */
         @WithDefault("1000000000000")
         long maxAmount();
 
-        /** Most mon for one recipient within a day: 100,000 coins. */
+        /** Maximum number of mon for one recipient within a day: 100,000 coins. */
         @WithDefault("10000000000000")
         long recipientPerDay();
 
-        /** Most requests of one client within an hour. */
+        /** Maximum number of requests of one client within an hour. */
         @WithDefault("1000")
         long clientPerHour();
     }
@@ -156,14 +156,16 @@ public interface WalletConfig {
         /** File that holds it, instead. */
         Optional<Path> adminKeyFile();
 
-        /** Names beside this machine's own under which clients of this machine may call, as behind a proxy. */
+        /** Additional host names that local clients may use, for example behind a proxy. */
         Optional<Set<String>> allowedHosts();
 
-        /** Most requests a second of one key, one token's address, or this machine; twice as many at once. */
+        /**
+         * Maximum requests per second for one key, one token's address or this machine. The burst size is twice that.
+         */
         @WithDefault("5000")
         double requestsPerSecond();
 
-        /** Most requests a second of an address without a key that holds; twice as many at once. */
+        /** Maximum requests per second for an address without a valid key. The burst size is twice that. */
         @WithDefault("50")
         double unknownPerSecond();
 

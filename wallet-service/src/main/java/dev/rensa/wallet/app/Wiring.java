@@ -92,7 +92,10 @@ class Wiring {
         return new DataDirectory(config.dataDir());
     }
 
-    /** SQLite makes its file but not the directory: that must be there, and ours alone, before the first connection. */
+    /**
+     * SQLite creates its file but not the directory. The directory must exist and be locked before the first
+     * connection.
+     */
     @Produces
     @Singleton
     Database database(

@@ -10,14 +10,14 @@ public interface Archive {
     /** Version of the tables. */
     String version();
 
-    /** Whether rows of a version of the tables fit here: those of this one, and of earlier ones that only lack columns. */
+    /** Whether a schema version can be imported: the current one, or an earlier one that only lacks columns. */
     boolean takes(String version);
 
     /** Reports a consistent snapshot: each table, followed by its rows. */
     void read(Reader reader) throws IOException;
 
     /**
-     * Takes everything in, all or nothing.
+     * Imports all rows atomically.
      *
      * @param nowMillis for the log of what was done
      * @throws BackupException if there are wallets, transfers, names or other processes here already
@@ -34,7 +34,7 @@ public interface Archive {
 
     /** Hands out rows. */
     interface Source {
-        /** Gives all rows to a reader; returns only when the end was seen and is the right one. */
+        /** Passes all rows to a reader. Returns only after the end of the backup is verified. */
         void giveTo(Reader reader) throws IOException;
     }
 
@@ -44,7 +44,7 @@ public interface Archive {
     }
 
     /**
-     * What came in.
+     * A summary of the restored data.
      *
      * @param held transfers that were not signed yet
      * @param open transfers that were signed, and not final

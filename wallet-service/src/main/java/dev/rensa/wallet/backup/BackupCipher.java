@@ -48,7 +48,10 @@ final class BackupCipher {
 
     private static final int PASSES = 3;
 
-    /** What a file may ask for, four times what is written: a hostile one must not take all memory of a small pod. */
+    /**
+     * The limit for a file's parameters, four times the written value. A malicious file must not exhaust the memory of
+     * a small pod.
+     */
     private static final int MAX_MEMORY_KIB = 4 * MEMORY_KIB;
 
     private static final int MIN_MEMORY_KIB = 8;
@@ -93,9 +96,9 @@ final class BackupCipher {
     }
 
     /**
-     * For a file that begins with these bytes.
+     * Creates a cipher for a file that begins with these bytes.
      *
-     * @throws BackupException if it is no backup, or the passphrase is another
+     * @throws BackupException if it is not a backup, or the passphrase is wrong
      */
     static BackupCipher of(byte[] begin, String passphrase) throws BackupException {
         if (begin.length != HEADER || !Arrays.equals(begin, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
@@ -118,7 +121,7 @@ final class BackupCipher {
         return cipher;
     }
 
-    /** What the file begins with. */
+    /** Returns the file header. */
     byte[] header() {
         byte[] tag = sealed(OF_HEADER, new byte[0], 0);
         byte[] all = Arrays.copyOf(header, HEADER);

@@ -6,16 +6,16 @@ import java.io.Serial;
 /** A backup could not be read or restored, and nothing was changed. The message is for the operator. */
 public final class BackupException extends IOException {
 
-    /** The passphrase is another. */
+    /** The passphrase is wrong. */
     public static final String WRONG_PASSPHRASE = "wrong-passphrase";
 
-    /** The file is not one of ours, or not as it was written. */
+    /** The file is not a backup, or it is damaged. */
     public static final String DAMAGED = "backup-damaged";
 
     /** Another version of the wallet wrote it. */
     public static final String OTHER_VERSION = "backup-of-other-version";
 
-    /** There is something here already. */
+    /** The target database is not empty. */
     public static final String NOT_EMPTY = "wallet-not-empty";
 
     @Serial

@@ -77,8 +77,8 @@ public final class Backups {
     }
 
     /**
-     * Opens a backup and looks whether it fits: that takes memory and a second, so it is done before anything is stopped for
-     * it.
+     * Opens a backup and checks that it is compatible. This takes memory and about a second, so it runs before anything
+     * is paused for the restore.
      *
      * @throws BackupException if it does not open, or does not fit here
      */
@@ -125,7 +125,7 @@ public final class Backups {
         }
 
         /**
-         * Takes it in, all or nothing.
+         * Imports the backup atomically.
          *
          * @param progress called with every row
          * @throws BackupException if the file was changed or cut off, or there is something here already

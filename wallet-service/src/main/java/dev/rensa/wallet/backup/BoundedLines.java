@@ -52,7 +52,7 @@ final class BoundedLines implements Closeable {
         return line.toString();
     }
 
-    /** Whether there is more to take. */
+    /** Whether more input is available. */
     private boolean fill() throws IOException {
         if (taken == filled) {
             taken = 0;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param index position in the wallet, from 0; the last number of its path
  * @param key its public key, which is the account on the chain
  * @param createdAtMillis milliseconds since 1970-01-01 UTC
- * @param label for people, 1 to 100 characters, if it has one
+ * @param label display name, 1 to 100 characters, if it has one
  */
 public record Account(
         WalletId wallet,

@@ -17,6 +17,6 @@ public record Contact(String name, PublicKey key, String note, long createdAtMil
     /** Longest note in characters. */
     public static final int MAX_NOTE_LENGTH = 500;
 
-    /** Most entries: they are shown on one page. */
+    /** Maximum number of entries: they are shown on one page. */
     public static final int MAX_CONTACTS = 10_000;
 }

@@ -9,8 +9,8 @@ public interface ContactStore {
     Optional<Contact> find(String name);
 
     /**
-     * Writes an entry; of a former one of the same name only the time of its making stays. False if there are
-     * {@link Contact#MAX_CONTACTS} others.
+     * Creates or replaces an entry. A replaced entry keeps its creation time. Returns false if there are {@link
+     * Contact#MAX_CONTACTS} others.
      */
     boolean put(Contact contact);
 

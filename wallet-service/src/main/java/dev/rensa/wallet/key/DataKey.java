@@ -16,7 +16,7 @@ public final class DataKey implements AutoCloseable {
     }
 
     /**
-     * A vault's own.
+     * Returns the data key of a vault.
      *
      * @throws VaultLockedException if it is locked
      */
@@ -41,7 +41,7 @@ public final class DataKey implements AutoCloseable {
         throw new VaultException("the backup's data key does not have " + SecretBox.KEY_LENGTH + " bytes");
     }
 
-    /** As text; it goes into encrypted files alone. */
+    /** Returns the key as text, which must be written only to encrypted files. */
     public String toBase64() {
         return Base64.getEncoder().encodeToString(key);
     }

@@ -33,14 +33,17 @@ public sealed interface MasterSecret {
     /** The key of 32 bytes under the vault's parameters, which the caller wipes. */
     byte[] deriveKey(VaultRecord vault);
 
-    /** Made from a passphrase, in the form NFKD as BIP-39 wants it: keyboards write the same letters as different bytes. */
+    /**
+     * Creates a secret from a passphrase. It is normalised to NFKD as in BIP-39, because keyboards encode the same
+     * letters differently.
+     */
     static MasterSecret ofPassphrase(String passphrase) {
         return new Passphrase(
                 Normalizer.normalize(passphrase, Normalizer.Form.NFKD).toCharArray());
     }
 
     /**
-     * Read from a file now, to know that it can be, and again whenever the key is derived: it is not kept in memory.
+     * Reads the file now to validate it, and again for each key derivation. The secret is not kept in memory.
      *
      * @throws VaultException if it cannot be read, or is shorter or longer than allowed
      */

@@ -53,9 +53,9 @@ public final class SecretBox {
     }
 
     /**
-     * Opens what {@link #seal} made for the same place; the caller wipes the answer.
+     * Opens what {@link #seal} made for the same place; the caller wipes the result.
      *
-     * @throws VaultException if the key is another, the place is another, or a byte was changed
+     * @throws VaultException if the key or the place is wrong, or a byte was changed
      */
     byte[] open(String sealed, String place) {
         try {
@@ -74,7 +74,7 @@ public final class SecretBox {
         }
     }
 
-    /** Wipes the key: from now on nothing is sealed or opened but {@link VaultLockedException} thrown. */
+    /** Wipes the key. Later calls throw {@link VaultLockedException}. */
     void destroy() {
         key.destroy();
     }
@@ -91,7 +91,7 @@ public final class SecretBox {
         return cipher;
     }
 
-    /** An AES key that can be wiped, unlike the JDK's own form of one; what a cipher asks for it wipes itself. */
+    /** An AES key that can be wiped, unlike the JDK's implementation. Ciphers wipe their own copies. */
     private static final class Key implements SecretKey {
         private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ public final class TooManyGuessesException extends RuntimeException {
         this.waitSeconds = waitSeconds;
     }
 
-    /** After how many seconds the next may be tried. */
+    /** Seconds until the next attempt is allowed. */
     public long waitSeconds() {
         return waitSeconds;
     }

@@ -10,16 +10,16 @@ import java.util.function.Supplier;
  */
 final class UnlockThrottle {
 
-    /** Wrong ones that cost nothing: people mistype. */
+    /** Failed attempts that cause no delay, to allow for typos. */
     static final int FREE = 3;
 
-    /** Longest wait: 1,440 guesses a day, and no longer for the one who knows the secret. */
+    /** Maximum delay. It allows 1,440 guesses per day and limits the wait of a legitimate user. */
     static final long LONGEST_WAIT_SECONDS = 60;
 
     private final Clock clock;
     private final Semaphore turn = new Semaphore(1);
 
-    /** Guarded by the turn, as the next. */
+    /** This field and the next are guarded by {@code turn}. */
     private int wrong;
 
     private long againAtMillis;

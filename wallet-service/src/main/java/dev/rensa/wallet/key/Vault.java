@@ -39,7 +39,7 @@ public final class Vault {
     private final Clock clock;
     private final List<Runnable> onLock = new CopyOnWriteArrayList<>();
 
-    /** What was configured opens the vault again without being asked for; absent where a person must. */
+    /** The configured secret, which unlocks the vault without input. Absent if a person must unlock it. */
     private final Optional<MasterSecret> configured;
 
     private final UnlockThrottle throttle;
@@ -60,7 +60,7 @@ public final class Vault {
     }
 
     /**
-     * Opens the vault, which is made on the first day.
+     * Opens the vault, and creates it on first start.
      *
      * @throws VaultException if it was made with another secret
      */
@@ -69,7 +69,8 @@ public final class Vault {
     }
 
     /**
-     * Opens the vault, which is made on the first day; without a secret it stays locked until a person brings the passphrase.
+     * Opens the vault, and creates it on first start. Without a secret it stays locked until a user provides the
+     * passphrase.
      *
      * @throws VaultException if it was made with another secret
      */
@@ -101,20 +102,20 @@ public final class Vault {
         return record().source().equals(MasterSecret.Passphrase.SOURCE);
     }
 
-    /** Whether the configuration brings what opens it. */
+    /** Whether the vault's secret is configured. */
     public boolean opensByItself() {
         String source = record().source();
         return configured.filter(secret -> secret.source().equals(source)).isPresent();
     }
 
-    /** Wipes the key from memory; what needs a secret waits or is refused from now on. */
+    /** Wipes the key from memory. Operations that need a secret then wait or are rejected. */
     public synchronized void lock() {
         locks++;
         close();
     }
 
     /**
-     * Opens the vault again. Deriving the key takes hundreds of milliseconds, in which nobody else waits.
+     * Unlocks the vault. Key derivation takes hundreds of milliseconds and does not block other callers.
      *
      * @param given the passphrase; without one, what is configured
      * @param duration after which it locks by itself; null for never
@@ -137,8 +138,9 @@ public final class Vault {
     }
 
     /**
-     * Seals the data key with a new passphrase, which holds once it is {@link #install installed}. The former secret opens
-     * this vault no more then; together with a copy of the former vault it still gives the data key, which stays the same.
+     * Encrypts the data key with a new passphrase, which takes effect when it is {@link #install installed}. The old
+     * secret then no longer unlocks this vault. The data key does not change, so the old secret can still recover it
+     * from a copy of the old vault.
      *
      * @param former the present passphrase; without one, what is configured
      * @throws VaultException if the former secret is wrong or missing
@@ -161,10 +163,10 @@ public final class Vault {
         return store.replace(resealed.former(), resealed.next());
     }
 
-    /** A vault and the one that is to take its place. */
+    /** A vault and its replacement. */
     public record Resealed(VaultRecord former, VaultRecord next) {}
 
-    /** What opens and seals secrets now. */
+    /** Returns the current cipher for secrets. */
     synchronized SecretBox box() {
         lockWhenDue();
         SecretBox open = box;
@@ -174,7 +176,7 @@ public final class Vault {
         return open;
     }
 
-    /** A copy of the data key, which the caller wipes: tests look for it where it must not be. */
+    /** Returns a copy of the data key, which the caller wipes. Tests use it to detect leaks. */
     public synchronized byte[] copyDataKey() {
         lockWhenDue();
         byte[] key = dataKey;
@@ -232,7 +234,7 @@ public final class Vault {
         if (store.add(seal(secret, key))) {
             return key;
         }
-        // Another replica was first: what it sealed meanwhile opens with its key alone.
+        // Another replica created the vault first. Only its key decrypts the secrets that it has stored since.
         Arrays.fill(key, (byte) 0);
         VaultRecord first = store.load()
                 .orElseThrow(() -> new VaultException(

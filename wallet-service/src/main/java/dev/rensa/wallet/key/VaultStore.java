@@ -8,11 +8,11 @@ public interface VaultStore {
     Optional<VaultRecord> load();
 
     /**
-     * Writes the first one; false, and nothing is written, if there is a vault already, which another replica made, or if
-     * there are secrets, which a lost vault sealed.
+     * Creates the vault. Returns false and writes nothing if another replica created one, or if secrets of a lost vault
+     * exist.
      */
     boolean add(VaultRecord vault);
 
-    /** Writes a vault in place of a former one, in one step; false if that one is not there any more. */
+    /** Replaces the vault atomically. Returns false if the stored vault has changed. */
     boolean replace(VaultRecord former, VaultRecord next);
 }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * All that a wallet's keys follow from: a mnemonic and BIP-39's optional passphrase. It stays out of {@link #toString()};
+ * The source of a wallet's keys: a mnemonic and BIP-39's optional passphrase. It stays out of {@link #toString()};
  * {@link #close()} wipes it.
  *
  * <pre>u8 length of the entropy | entropy | passphrase in UTF-8</pre>
@@ -47,7 +47,7 @@ public final class WalletSecret implements AutoCloseable {
         }
     }
 
-    /** What is sealed; the caller wipes it. */
+    /** Returns the bytes to encrypt, which the caller wipes. */
     byte[] toBytes() {
         byte[] entropy = mnemonic.toEntropy();
         ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(passphrase));

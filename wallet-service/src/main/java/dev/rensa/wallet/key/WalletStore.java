@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public interface WalletStore {
 
     /**
-     * Writes a wallet, its accounts and, unless it only watches, its sealed secret in one step. With a secret it takes its
-     * accounts over from wallets that only watched them; one that watches nothing more is gone.
+     * Atomically writes a wallet, its accounts and its sealed secret, if any. A wallet with a secret takes over its
+     * accounts from watch-only wallets. A watch-only wallet that loses its last account is deleted.
      */
     void add(Wallet wallet, Optional<String> sealedSecret);
 
@@ -29,7 +29,7 @@ public interface WalletStore {
     Optional<WalletId> payerOf(PublicKey account);
 
     /**
-     * A page of wallets in the order of their making.
+     * A page of wallets in creation order.
      *
      * @param limit 1 to 1,000
      */
@@ -38,7 +38,6 @@ public interface WalletStore {
     /** The sealed secret of a wallet. */
     Optional<String> sealedSecret(WalletId id);
 
-    /** Renames a wallet. */
     void rename(WalletId id, String label);
 
     /** Names an account; null takes its name away. */

@@ -20,7 +20,7 @@ public final class Wallets {
     /** Keys kept decrypted: a signing wallet must not run PBKDF2 for every transfer. */
     private static final int MAX_CACHED_KEYS = 4096;
 
-    /** Paying wallets kept, each with 1,000 accounts at most: some 40 MiB then. */
+    /** Maximum number of cached paying wallets. With 1,000 accounts each they use about 40 MiB. */
     private static final int MAX_PAYERS = 256;
 
     private static final Alongside ALONE = (wallet, store) -> store.run();
@@ -62,7 +62,6 @@ public final class Wallets {
         return create(label, words, passphrase, ALONE);
     }
 
-    /** The same. */
     public Created create(String label, int words, char[] passphrase, Alongside alongside) {
         Mnemonic mnemonic = Mnemonic.generate(random, words);
         return new Created(importMnemonic(label, mnemonic, passphrase, alongside), mnemonic);
@@ -99,7 +98,6 @@ public final class Wallets {
         return watch(label, keys, ALONE);
     }
 
-    /** The same. */
     public synchronized Wallet watch(String label, List<PublicKey> keys, Alongside alongside) {
         keys.forEach(this::requireUnheld);
         WalletId id = newId();
@@ -122,7 +120,6 @@ public final class Wallets {
         }
     }
 
-    /** Renames a wallet. */
     public void rename(WalletId id, String label) {
         store.rename(id, label);
     }
@@ -133,7 +130,7 @@ public final class Wallets {
     }
 
     /**
-     * Says at once what a signature would say later.
+     * Fails early if signing would fail because the vault is locked.
      *
      * @throws VaultLockedException if the vault is locked
      */
@@ -144,8 +141,8 @@ public final class Wallets {
     }
 
     /**
-     * A wallet that has an account, for those who pay from it a thousand times a second: it is kept in memory, and its
-     * labels may be older than the store's. Other replicas only ever add accounts.
+     * Returns a cached wallet that has the account, for high payment rates. Its labels may be stale. Other replicas
+     * only add accounts.
      */
     public Optional<Wallet> payer(WalletId id, int index) {
         synchronized (payers) {
@@ -182,7 +179,7 @@ public final class Wallets {
     /**
      * The next account of a wallet.
      *
-     * @param label for people, if it is to have one
+     * @param label display name, if it is to have one
      * @throws IllegalStateException if the wallet has {@link Wallet#MAX_ACCOUNTS} already, or only watches
      * @throws WalletExistsException if another wallet can pay from it
      */
@@ -253,7 +250,7 @@ public final class Wallets {
         });
     }
 
-    /** What another wallet only watches does not stand in the way of the one that can pay from it. */
+    /** A watch-only wallet does not prevent another wallet from owning the account. */
     private void requirePayableByNobody(PublicKey key) {
         store.payerOf(key).ifPresent(holder -> {
             throw new WalletExistsException(holder);
@@ -325,7 +322,7 @@ public final class Wallets {
         return new WalletId(UUID.randomUUID().toString());
     }
 
-    /** Writes a wallet together with what else must not be there without it, or it not without that. */
+    /** Writes a wallet and related data atomically. */
     public interface Alongside {
         void write(Wallet wallet, Runnable store);
     }

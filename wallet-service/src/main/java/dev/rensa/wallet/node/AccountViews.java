@@ -21,16 +21,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccountViews {
 
-    /** How old an answer may be, in milliseconds. A lane adds what it has promised since, so age alone is harmless. */
+    /**
+     * Maximum age of a cached response, in milliseconds. Stale data is harmless, because a lane adds the funds that it
+     * has reserved since.
+     */
     private static final long MAX_AGE_MILLIS = 200;
 
-    /** Answers kept at most. */
+    /** Maximum number of cached responses. */
     private static final int MAX_ENTRIES = 10_000;
 
-    /** Questions of one request that are under way at once: enough to hide the way to the node. */
+    /** Concurrent node calls per request, enough to hide network latency. */
     private static final int MAX_AT_ONCE = 16;
 
-    /** Longer than every node in turn takes to time out, as a rule. */
+    /** Usually longer than the timeouts of all nodes together. */
     private static final long MAX_WAIT_SECONDS = 20;
 
     private final Nodes nodes;

@@ -125,7 +125,7 @@ public final class ChainReader implements Node {
     }
 
     /**
-     * The lowest height from which on every block up to a height can be read.
+     * Returns the lowest height from which all blocks up to the tip are available.
      *
      * @param unknown height of a block that no node has
      * @param tip height of the last block
@@ -176,7 +176,7 @@ public final class ChainReader implements Node {
         }
     }
 
-    /** Asked after the question that it qualifies: a node may have been restarted without its data just before. */
+    /** Call this after the request that it qualifies, because the node may just have restarted without its data. */
     private static boolean hasEveryBlock(Node node) {
         return node.block(FIRST_MINED).isPresent();
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The best node's fee estimates, cached for one second. Thread-safe. */
 public final class Fees {
 
-    /** How old advice may be, in milliseconds: a block takes longer. */
+    /** Maximum age of an estimate, in milliseconds. It is shorter than the block interval. */
     private static final long MAX_AGE_MILLIS = 1000;
 
     /** Unit of the node's advice, in bytes. */

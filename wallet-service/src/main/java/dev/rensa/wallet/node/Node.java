@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Node {
 
-    /** Most transactions of one {@link #submit}. */
+    /** Maximum number of transactions of one {@link #submit}. */
     int MAX_BATCH = 1000;
 
     /** Its base URL, which names it in logs and answers. */
@@ -36,7 +36,7 @@ public interface Node {
     /** An account at the node's tip. */
     AccountView account(String address);
 
-    /** What to pay, by urgency. */
+    /** Returns fee estimates by urgency. */
     FeesView fees();
 
     /**
@@ -46,7 +46,7 @@ public interface Node {
      */
     MempoolPage pending(@Nullable String after);
 
-    /** Hands in up to {@link #MAX_BATCH} transactions. Handing one in again is harmless. */
+    /** Submits up to {@link #MAX_BATCH} transactions. Resubmitting is harmless. */
     BatchView submit(List<Transaction> transactions);
 
     /** The canonical block at a height, empty above the tip and where this node has only the header. */
@@ -58,9 +58,9 @@ public interface Node {
     /** Where a transaction is on the canonical chain, empty when this node has no block that holds it. */
     Optional<BlockPosition> blockOf(TransactionId transaction);
 
-    /** Gives back its connections; nothing is asked of it any more. */
+    /** Releases the connections. The client is not used afterwards. */
     default void close() {}
 
-    /** A canonical block, named. */
+    /** Identifies a canonical block. */
     record BlockPosition(long height, BlockHash hash) {}
 }

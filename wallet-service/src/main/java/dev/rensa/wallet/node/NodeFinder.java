@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Keeps a client for every address that the sources name. {@link #find()} is for one thread, {@link #nodes()} for all. */
 public final class NodeFinder {
 
-    /** How long an address is still asked that no source names any more: a request to it may be under way. */
+    /** How long an address stays in use after no source lists it, because a request may be in flight. */
     static final long KEEP_MILLIS = 60_000;
 
     private final NodeSources sources;
@@ -47,7 +47,7 @@ public final class NodeFinder {
         nodes = found.values().stream().map(Found::node).toList();
     }
 
-    /** The nodes known now, at most one an address. */
+    /** The nodes known now, at most one per address. */
     public List<Node> nodes() {
         return nodes;
     }

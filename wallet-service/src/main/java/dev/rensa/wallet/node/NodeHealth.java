@@ -22,7 +22,7 @@ public record NodeHealth(
         BigInteger work,
         long seenAtMillis) {
 
-    /** Who is caught up comes first; then most work, and at equal work the lower tip, which is the nodes' own fork choice. */
+    /** Orders synced nodes first, then by most work, then by the lower tip, as in the nodes' fork choice. */
     static final Comparator<NodeHealth> BEST_FIRST = Comparator.comparing(NodeHealth::ready)
             .thenComparing(NodeHealth::work)
             .reversed()

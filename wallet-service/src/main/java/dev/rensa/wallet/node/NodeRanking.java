@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeRanking {
 
     /**
-     * Blocks, by their work, that a node may be behind, and that its chain may differ by at its tip. Nodes part for a block or
-     * two all the time and meet again by themselves; a final transfer is deeper by default.
+     * Maximum lag, measured by work, and maximum fork depth of a node, in blocks. Forks of one or two blocks are common
+     * and resolve automatically. A final transfer is deeper by default.
      */
     static final long MAX_LAG_BLOCKS = 5;
 
@@ -24,7 +24,7 @@ final class NodeRanking {
         this.policy = policy;
     }
 
-    /** Why a network is refused, whatever else holds; null if it is not. */
+    /** Returns why a network is always rejected, or null. */
     @Nullable
     String refusal(StatusView status) {
         BlockHash network = BlockHash.fromHex(status.networkHash());
@@ -42,7 +42,7 @@ final class NodeRanking {
     record Look(Node node, NodeHealth health) {}
 
     /**
-     * Judges one that answered.
+     * Determines the state of a node that responded.
      *
      * @param chosen the network served
      * @param best the node of that network with the most work
@@ -98,7 +98,7 @@ final class NodeRanking {
                 .orElse(true);
     }
 
-    /** The best node is not to blame here: if it says nothing, nothing is held against others. */
+    /** If the best node does not respond here, neither it nor the other nodes are penalised. */
     private static boolean agree(Look best, long height, String hash) {
         try {
             return best.node()

@@ -8,13 +8,13 @@ public enum NodeState {
     IN_USE,
     /** It is on the chain with the most work, but many blocks behind. */
     LAGGING,
-    /** It follows another chain than the one with the most work, and not only for its last blocks. */
+    /** It is on a deep fork from the chain with the most work. */
     OTHER_BRANCH,
-    /** It is of another network, or of one that this wallet refuses. */
+    /** It belongs to another network, or to one that this wallet rejects. */
     OTHER_NETWORK,
     /** The same node answers at another address already. */
     SAME_NODE,
-    /** It does not answer, or not with anything of use. */
+    /** It does not respond, or its response is invalid. */
     UNREACHABLE;
 
     /** The name in API and metrics. */

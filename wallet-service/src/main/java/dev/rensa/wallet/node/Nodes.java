@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Nodes {
 
-    /** How many nodes get every transaction: one may die with it. */
+    /** Number of nodes that receive each transaction, in case one fails. */
     public static final int SUBMISSION_COPIES = 2;
 
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
@@ -43,9 +43,9 @@ public final class Nodes {
     }
 
     /**
-     * Nodes that come and go.
+     * Tracks a changing set of nodes.
      *
-     * @param source those known at the moment, at most one an address; answers at once
+     * @param source the current nodes, at most one per address; must not block
      */
     public Nodes(Supplier<List<Node>> source, NodesPolicy policy, Clock clock) {
         this.source = source;
@@ -88,13 +88,13 @@ public final class Nodes {
                 .toList();
     }
 
-    /** What the nodes tell of the chain, first of all the best one; empty while none is usable. For one round. */
+    /** Returns a chain reader for one round that prefers the best node; empty if no node is usable. */
     public Optional<ChainReader> chain() {
         List<Node> usable = usable();
         if (usable.isEmpty()) {
             return Optional.empty();
         }
-        // One that lags or stands on another branch has old blocks all the same, and the reader checks them.
+        // A node that lags or is on another branch still has old blocks, and the reader verifies them.
         Stream<Node> behind = source.get().stream()
                 .filter(node -> switch (healthOf(node).state()) {
                     case LAGGING, OTHER_BRANCH -> true;
@@ -169,7 +169,7 @@ public final class Nodes {
         }
     }
 
-    /** Leaves the node out until the next refresh finds it well. */
+    /** Excludes the node until a refresh finds it healthy. */
     private void markFailed(Node node, NodeUnavailableException failure) {
         LOG.log(System.Logger.Level.DEBUG, "node {0} failed a request: {1}", node.url(), failure.getMessage());
         health.computeIfPresent(
@@ -209,7 +209,7 @@ public final class Nodes {
         return all;
     }
 
-    /** Keeps the network while any node of it answers; takes another only when all answers agree on leaving it. */
+    /** Keeps the network while any of its nodes responds. Switches only when all responding nodes have left it. */
     private void chooseNetwork(List<NodeRanking.Look> answered) {
         Network current = network;
         List<NodeRanking.Look> candidates = answered.stream()
@@ -258,7 +258,7 @@ public final class Nodes {
         return health.getOrDefault(node.url(), NodeHealth.unseen(node.url()));
     }
 
-    /** Virtual threads, one a node: a slow one holds up no other. */
+    /** Uses one virtual thread per node, so that a slow node does not delay the others. */
     private static <Q, A> List<A> inParallel(List<Q> asked, Function<Q, A> call) {
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<A>> answers = asked.stream()

@@ -27,7 +27,7 @@ public record Approval(
         @Nullable String transferId,
         boolean restored) {
 
-    /** One that was not open in a backup. */
+    /** Creates an approval that was not restored as open from a backup. */
     public Approval(
             String id,
             String network,
@@ -64,6 +64,6 @@ public record Approval(
     /** Older requests cannot be approved, because the requester has probably forgotten or repeated them. */
     public static final Duration MAX_AGE = Duration.ofDays(7);
 
-    /** Most that wait at once for a wallet: a person looks at each. */
+    /** Maximum number of waiting approvals per wallet. A person must review each one. */
     public static final int MAX_WAITING = 1000;
 }

@@ -21,14 +21,14 @@ public interface ApprovalStore {
     /** Approves a waiting request; false if it was already decided. */
     boolean approve(String id, String by, long atMillis);
 
-    /** Refuses one that waits, or was approved and became no transfer; false if there is nothing to refuse any more. */
+    /** Refuses a request that is waiting, or approved without a transfer. Returns false otherwise. */
     boolean refuse(String id, String by, long atMillis);
 
-    /** Notes which transfer an approved one became, where nobody did yet. */
+    /** Records the transfer of an approval, unless one is already recorded. */
     void became(String id, String transferId);
 
     /**
-     * A page of those that wait, and of those that were approved and became no transfer yet; newest first.
+     * Returns a page of approvals that are waiting, or approved without a transfer, newest first.
      *
      * @param sinceMillis without those that were asked for before
      * @param before only older ones than the one of this id, when given

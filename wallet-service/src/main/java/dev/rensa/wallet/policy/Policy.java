@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A wallet's spending limits. Amounts are in mon and include fees. Null means no limit.
  *
- * @param maxTransfer most of one transfer
- * @param maxDay most within any 24 hours
+ * @param maxTransfer limit per transfer
+ * @param maxDay limit within any 24 hours
  * @param approvalAbove larger transfers need approval
  * @param recipients who may be paid; empty for anybody
  */
@@ -18,7 +18,7 @@ public record Policy(
         @Nullable Long approvalAbove,
         Set<PublicKey> recipients) {
 
-    /** Most recipients of a list: it is read for each transfer. */
+    /** Maximum number of recipients of a list: it is read for each transfer. */
     public static final int MAX_RECIPIENTS = 1000;
 
     /** The policy that allows everything. */

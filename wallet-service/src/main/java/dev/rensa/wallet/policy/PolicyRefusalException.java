@@ -5,7 +5,7 @@ import java.io.Serial;
 /** A wallet's policy does not permit a payment. */
 public final class PolicyRefusalException extends RuntimeException {
 
-    /** The policy names recipients, and this is none of them. */
+    /** The recipient is not on the policy's list. */
     public static final String RECIPIENT_NOT_ALLOWED = "recipient-not-allowed";
 
     /** More than the limit for one transfer. */

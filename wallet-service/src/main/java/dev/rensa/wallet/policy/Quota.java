@@ -15,7 +15,7 @@ public final class Quota {
     private final long windowMillis;
     private final Clock clock;
 
-    /** Least recently used leaves first. Guarded by itself. */
+    /** The least recently used entry is evicted first. Guarded by itself. */
     private final Map<String, Window> windows = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -31,7 +31,7 @@ public final class Quota {
         this.clock = clock;
     }
 
-    /** Takes an amount of at least 0; false, and nothing is taken, if the name's window does not hold so much any more. */
+    /** Takes an amount of at least 0. Returns false and takes nothing if the remaining quota is too small. */
     public boolean take(String name, long amount) {
         long now = clock.millis();
         synchronized (windows) {
@@ -48,7 +48,7 @@ public final class Quota {
         }
     }
 
-    /** Gives back what was taken and then not used; of a window that is over there is nothing to give back. */
+    /** Refunds an unused amount, unless its window has ended. */
     public void giveBack(String name, long amount) {
         synchronized (windows) {
             Window window = windows.get(name);
@@ -58,7 +58,7 @@ public final class Quota {
         }
     }
 
-    /** Most for one name within a window. */
+    /** The limit per name and window. */
     public long limit() {
         return limit;
     }

@@ -21,9 +21,9 @@ public final class RememberedPolicies implements PolicyStore {
     private final Map<String, Optional<Policy>> known = new ConcurrentHashMap<>();
 
     /**
-     * Remembers nothing yet.
+     * Creates an empty cache.
      *
-     * @param afterWrites does something when what the thread is writing has been written, or has failed
+     * @param afterWrites runs an action after the thread's transaction commits or fails
      */
     public RememberedPolicies(PolicyStore store, Consumer<Runnable> afterWrites) {
         this.store = store;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class SharedPolicies {
 
-    /** Queries that are under way at once at most, one a wallet: fewer than the database has connections. */
+    /** Maximum number of concurrent queries, one per wallet. It is below the number of database connections. */
     private static final int MAX_AT_ONCE = 8;
 
     private final PolicyStore store;

@@ -26,12 +26,12 @@ public final class SpendingRules {
         this.clock = clock;
     }
 
-    /** The policy that holds now; empty where none was ever set: then no approval waits either. */
+    /** Returns the current policy. Empty if none was ever set, in which case no approval is waiting. */
     public Optional<Policy> policy(String wallet) {
         return shared.find(wallet);
     }
 
-    /** Refuses a payment that no approval makes possible. */
+    /** Rejects a payment that is forbidden even with approval. */
     public void requireAllowed(Policy policy, Spending payment) {
         if (!policy.recipients().isEmpty() && !policy.recipients().contains(payment.recipient())) {
             throw new PolicyRefusalException(
@@ -47,7 +47,7 @@ public final class SpendingRules {
     }
 
     /**
-     * Refuses what the policy forbids, and counts the rest against the limit of the day.
+     * Checks a payment against the policy and counts it against the daily limit.
      *
      * @param approved whether somebody else approved it, if the policy wants that
      * @param name of the payment, from {@link #name}: a repeated request counts once
@@ -61,7 +61,7 @@ public final class SpendingRules {
         return count(wallet, policy, payment.cost(), name);
     }
 
-    /** The same for many payments, all or none: each is checked alone, and their sum counts against the day. */
+    /** Checks several payments individually and counts their sum against the daily limit, all or none. */
     public Optional<String> passAll(String wallet, List<Spending> payments, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
         long sum = 0;
@@ -74,7 +74,7 @@ public final class SpendingRules {
     }
 
     /**
-     * The same for a higher fee of a payment that passed before.
+     * Checks and counts a fee increase of an accepted payment.
      *
      * @param raised the payment with its new fee
      * @param more what it costs more than before, which counts against the day
@@ -86,12 +86,12 @@ public final class SpendingRules {
         return count(wallet, policy, more, name);
     }
 
-    /** Takes back what was counted. */
+    /** Releases a counted amount. */
     public void release(Optional<String> counted) {
         counted.ifPresent(policies::release);
     }
 
-    /** Names what is asked for: the same parts give the same name. */
+    /** Derives a deterministic name from the parts of a request. */
     public static String name(String... parts) {
         return HexFormat.of().formatHex(Sha256.hash(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
     }

@@ -107,7 +107,7 @@ public final class IncomeReader {
                 block.hash(), block.height(), block.header().timestampMillis(), position);
     }
 
-    /** What an account pays to itself brings nothing in. */
+    /** Self-payments are not income. */
     private static boolean brings(Transaction transaction) {
         return !transaction.recipient().equals(transaction.sender());
     }

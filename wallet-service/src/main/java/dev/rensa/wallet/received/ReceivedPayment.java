@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A payment or mining reward to an account.
  *
- * @param id the transaction's id; of a reward its block's hash
+ * @param id the transaction's id; for a reward, the block hash
  * @param wallet who has the account
  * @param recipient the account that was paid
  * @param sender null for a reward
@@ -43,7 +43,7 @@ public record ReceivedPayment(
     /** A reward is listed below the transactions of its block. */
     public static final int REWARD_POSITION = -1;
 
-    /** What it is paid for. */
+    /** The source of a payment. */
     public enum Kind {
         /** A transaction. */
         PAYMENT,
@@ -61,12 +61,12 @@ public record ReceivedPayment(
         }
     }
 
-    /** The same, mined in a block, as the given step. */
+    /** Returns a copy that is mined in a block, with the given version. */
     public ReceivedPayment minedAs(int step) {
         return with(ReceivedState.MINED, step);
     }
 
-    /** The same, deep enough in the chain. */
+    /** Returns a copy in the final state. */
     public ReceivedPayment settled() {
         return with(ReceivedState.FINAL, version);
     }
@@ -128,6 +128,6 @@ public record ReceivedPayment(
                 0);
     }
 
-    /** Where in the chain. */
+    /** A position in the chain. */
     record Place(BlockHash block, long height, long blockAtMillis, int position) {}
 }

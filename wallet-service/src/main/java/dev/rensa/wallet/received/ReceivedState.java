@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ReceivedState {
     /** It is in a canonical block. */
     MINED,
-    /** That block has as many confirmations as are asked for. */
+    /** Its block has the required number of confirmations. */
     FINAL,
     /** The payment is undone because its block was abandoned. Another block may still include it. */
     ORPHANED;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReceivedStore {
 
-    /** Most keys of one {@link #owners}. */
+    /** Maximum number of keys of one {@link #owners}. */
     int MAX_KEYS = 500;
 
     /**
@@ -47,7 +47,7 @@ public interface ReceivedStore {
     /** Starts or restarts the search through older blocks. */
     void requestSearch(BlockHash network);
 
-    /** The same on each network that is known. */
+    /** Starts or restarts the search on every known network. */
     void requestSearches();
 
     /** Whether there is any account that could have received something. */

@@ -19,7 +19,7 @@ public final class SavedText {
             "save the file as `CSV UTF-8`, or name its encoding in the header Content-Type,"
                     + " for example `text/csv; charset=windows-1252` (or Shift_JIS, GBK, UTF-16LE)";
 
-    /** The first bytes of a text and the encoding that they mark. The longer marks come first: one begins like another. */
+    /** Byte-order marks and their encodings. Longer marks come first, because one mark is a prefix of another. */
     private static final List<Mark> MARKS = List.of(
             new Mark("\u00ef\u00bb\u00bf", StandardCharsets.UTF_8),
             new Mark("\u00ff\u00fe\0\0", StandardCharsets.UTF_32LE),

@@ -150,7 +150,7 @@ public record Sheet(char separator, List<Row> rows) {
         return Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether there is nothing to see; web pages and spreadsheets put no-break spaces into empty cells. */
+    /** Whether a cell is blank. Web pages and spreadsheets put no-break spaces into empty cells. */
     private static boolean isEmpty(String cell) {
         return cell.chars()
                 .allMatch(character -> Character.isWhitespace(character) || Character.isSpaceChar(character));

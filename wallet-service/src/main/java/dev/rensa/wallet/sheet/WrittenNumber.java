@@ -16,10 +16,10 @@ public final class WrittenNumber {
     private static final Pattern GROUPED_BY_COMMA = Pattern.compile("-?[0-9]{1,3}(?:,[0-9]{3})+(?:\\.[0-9]+)?");
     private static final Pattern GROUPED_BY_POINT = Pattern.compile("-?[0-9]{1,3}(?:\\.[0-9]{3})+(?:,[0-9]+)?");
 
-    /** One separator and three digits after it: a thousand and more in one country, one and a fraction in another. */
+    /** One separator followed by three digits means thousands or decimals, depending on the locale. */
     private static final Pattern EITHER = Pattern.compile("-?[1-9][0-9]{0,2}[.,][0-9]{3}");
 
-    /** What a spreadsheet makes of a long number in a narrow column. */
+    /** Scientific notation, which spreadsheets use for long numbers in narrow columns. */
     private static final Pattern SHORTENED = Pattern.compile("-?[0-9]+(?:[.,][0-9]+)?[eE][+-]?[0-9]+");
 
     /** Longest text that is looked at, in characters: 2⁶³ − 1 with eight decimals and its groups takes 35. */

@@ -27,7 +27,7 @@ public final class Database {
     private final Dialect dialect;
     private final NamedSql named = new NamedSql();
 
-    /** The connection of the writes that are made together on this thread. */
+    /** The connection of this thread's current transaction. */
     private final ScopedValue<Connection> present = ScopedValue.newInstance();
 
     /** Actions to run after those writes. */
@@ -36,11 +36,11 @@ public final class Database {
     /** What the database said when the last write failed; null after one that succeeded. */
     private volatile @Nullable String failure;
 
-    /** SQLite has one writer: waiting here in turn is kinder than colliding there. */
+    /** SQLite allows one writer. Queueing here avoids lock conflicts in the database. */
     private final ReentrantLock writing = new ReentrantLock(true);
 
     /**
-     * Looks which database it is.
+     * Detects the database dialect.
      *
      * @throws StoreException if it does not answer
      */
@@ -74,7 +74,7 @@ public final class Database {
     }
 
     /**
-     * All or nothing, and durable when it returns. Within {@link #together} it is a part of that, and durable when that
+     * Writes atomically and durably. Inside {@link #together} it joins that transaction and is durable when that call
      * returns.
      *
      * @throws RejectedRowException if the database does not take what is in a row
@@ -108,7 +108,7 @@ public final class Database {
         return write(what, connection -> named.run(connection, work));
     }
 
-    /** What to throw when a write failed so. */
+    /** Returns the exception for a failed write. */
     StoreException failed(String what, SQLException e) {
         String message = what + " could not be written to the database";
         if (dialect.isRejectedRow(e)) {
@@ -119,8 +119,8 @@ public final class Database {
     }
 
     /**
-     * Why nothing can be written, for instance because the disk is full; empty if it can. After a write failed, each call tries
-     * one, so it is known when the cause is gone.
+     * Returns why the database is not writable, such as a full disk; empty if it is writable. After a failed write,
+     * each call tries a write to detect recovery.
      */
     public Optional<String> whyNotWritable() {
         if (failure != null) {
@@ -136,7 +136,7 @@ public final class Database {
         return Optional.empty();
     }
 
-    /** Makes one of all writes that the work makes on its thread. */
+    /** Runs all writes that the work makes on this thread in one transaction. */
     <T> T together(String what, Supplier<T> work) {
         if (present.isBound()) {
             return work.get();
@@ -154,8 +154,8 @@ public final class Database {
     }
 
     /**
-     * Does something, which must not throw, as soon as what this thread writes together is written, or is not: at once where
-     * it writes nothing together.
+     * Runs an action after this thread's transaction commits or fails, or immediately if there is none. The action must
+     * not throw.
      */
     public void afterWrites(Runnable work) {
         if (afterwards.isBound()) {
@@ -168,7 +168,7 @@ public final class Database {
     /** Rows that are fetched at once in a {@link #snapshot}. */
     static final int SNAPSHOT_ROWS = 500;
 
-    /** Reads for as long as it takes, all as it stands at one moment; writers are not held up. */
+    /** Reads a consistent snapshot without a time limit and without blocking writers. */
     void snapshot(DatabaseTransaction.Step reading) {
         DatabaseTransaction.Work<Boolean> work = connection -> {
             reading.with(connection);
@@ -176,7 +176,7 @@ public final class Database {
         };
         try {
             if (dialect == Dialect.SQLITE) {
-                // The driver's own way would begin a transaction that writes.
+                // The driver would start a write transaction by default.
                 DatabaseTransaction.Step end = connection -> execute(connection, "ROLLBACK");
                 DatabaseTransaction.run(source, connection -> execute(connection, "BEGIN DEFERRED"), work, end, end);
             } else {

@@ -31,12 +31,12 @@ enum Dialect {
         return this == POSTGRESQL;
     }
 
-    /** Whether another process wrote a row of the same name first. */
+    /** Whether another process wrote a row with the same key first. */
     boolean isDuplicate(SQLException e) {
         return isShared() && UNIQUE_VIOLATION.equals(e.getSQLState());
     }
 
-    /** Whether it does not take what a row holds: SQLSTATE classes 22 and 23; SQLite has no classes but says the same. */
+    /** Whether the database rejected a row's data: SQLSTATE classes 22 and 23, or the equivalent SQLite errors. */
     boolean isRejectedRow(SQLException e) {
         String state = e.getSQLState();
         return isShared()

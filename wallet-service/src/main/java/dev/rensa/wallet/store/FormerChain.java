@@ -51,8 +51,8 @@ final class FormerChain {
     }
 
     /**
-     * Takes back in what newly connected blocks hold, as when a chain returns that was taken for lost. Its keys stand for it
-     * again, whatever was asked for with them meanwhile.
+     * Moves payments in newly connected blocks back to the current chain, for example when a lost chain returns. They
+     * regain their idempotency keys, even if the keys were reused meanwhile.
      */
     static void rejoin(Connection connection, BlockHash network, List<FollowedBlock> connected) throws SQLException {
         String returned = "network = ? AND chain < 0 AND state = 'final' AND block IN ("

@@ -19,7 +19,7 @@ final class FormerTransactions {
     /** Transfers that a transaction once was signed for. */
     static final String HOLDER = " (SELECT transfer_id FROM former_transaction WHERE transaction_id = ?)";
 
-    /** Names in one question: what both databases take with room to spare. */
+    /** Ids per query, well below the limits of both databases. */
     private static final int MAX_ASKED = 500;
 
     private FormerTransactions() {}
@@ -41,12 +41,12 @@ final class FormerTransactions {
         }
     }
 
-    /** With its former transactions. */
+    /** Adds the replaced transactions to a transfer. */
     static Transfer read(Database database, Transfer transfer) {
         return read(database, List.of(transfer)).getFirst();
     }
 
-    /** The same for many. */
+    /** Adds the replaced transactions to several transfers. */
     static List<Transfer> read(Database database, List<Transfer> transfers) {
         Map<String, List<Transaction>> former = new HashMap<>();
         for (int from = 0; from < transfers.size(); from += MAX_ASKED) {
@@ -70,7 +70,7 @@ final class FormerTransactions {
                         .toList();
     }
 
-    /** One that was mined after all is no longer a former one. */
+    /** A replaced transaction that was mined becomes the current one. */
     private static Transfer with(Transfer transfer, List<Transaction> former) {
         return former.isEmpty()
                 ? transfer

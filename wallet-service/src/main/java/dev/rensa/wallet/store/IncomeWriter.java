@@ -29,7 +29,7 @@ final class IncomeWriter {
     private final BlockHash network;
     private final Income income;
 
-    /** What is new and not above this height is final at once. */
+    /** New payments at or below this height are final immediately. */
     private long deepEnough = -1;
 
     IncomeWriter(Connection connection, BlockHash network, Income income) {
@@ -38,7 +38,7 @@ final class IncomeWriter {
         this.income = income;
     }
 
-    /** Of blocks that are connected now. */
+    /** Writes payments from newly connected blocks. */
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
         orphan(forkHeight, connected);
         mine();
@@ -172,7 +172,9 @@ final class IncomeWriter {
         void set(PreparedStatement statement, int first) throws SQLException;
     }
 
-    /** Brings all rows of a condition to a state, without fetching them: a deep reorganisation may undo very many. */
+    /**
+     * Updates the state of all matching rows without fetching them, because a deep reorganisation may undo very many.
+     */
     private void step(ReceivedState state, String condition, Which which) throws SQLException {
         int count;
         try (PreparedStatement query =

@@ -20,12 +20,10 @@ public final class JdbcAccessStore {
         this.database = database;
     }
 
-    /** The keys. */
     public ApiKeyStore keys() {
         return new Keys(database);
     }
 
-    /** The log. */
     public AuditStore audit() {
         return new Audit(database);
     }
@@ -94,7 +92,7 @@ public final class JdbcAccessStore {
 
     private record Audit(Database database) implements AuditStore {
 
-        /** Above every id, which are hexadecimal digits. */
+        /** Sorts after every id, because ids are hexadecimal. */
         private static final String NEWEST = "g";
 
         @Override

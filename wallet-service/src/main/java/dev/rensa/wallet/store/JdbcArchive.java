@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Exports all tables from one snapshot and imports them in one transaction, for both databases. */
 public final class JdbcArchive implements Archive {
 
-    /** In an order in which each row finds those that it names. */
+    /** Ordered so that referenced rows come first. */
     static final List<String> TABLES = List.of(
             "wallet",
             "wallet_secret",
@@ -51,10 +51,10 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added columns, which all have a default. */
     private static final int OLDEST_VERSION = 44;
 
-    /** What a database has for itself. */
+    /** Tables that are local to one database. */
     static final Set<String> LEFT_OUT = Set.of("vault", "replica", "lane", "flyway_schema_history");
 
-    /** Rows that both sides may have: who administers here goes on to, and what was ordered here stays written down. */
+    /** Tables that are merged, so that existing administrators and audit entries are kept. */
     private static final Set<String> JOINED = Set.of("api_key", "audit_entry");
 
     private static final Map<String, String> PLACES = Map.of("wallet_secret", "wallet/", "webhook", "webhook/");
@@ -135,8 +135,8 @@ public final class JdbcArchive implements Archive {
     }
 
     /**
-     * What others write between the look whether there is anything and the deletion would be lost unseen. They wait, and
-     * find what was restored. SQLite has one writer anyway.
+     * Blocks other writers until the restore ends. Otherwise writes between the emptiness check and the deletion would
+     * be lost silently. SQLite has only one writer.
      */
     private void keepWritersOut(Connection connection) throws SQLException {
         if (database.dialect().isShared()) {

@@ -27,7 +27,7 @@ public final class JdbcLaneStore implements LaneStore {
         this.database = database;
     }
 
-    /** Renews the lease within a write, or ends the write. */
+    /** Renews the lease within a write, or aborts the write. */
     static void fence(Connection connection, Dialect dialect, ReplicaId replica) throws SQLException {
         if (!renew(connection, dialect, replica)) {
             throw new LostLeaseException(replica);
@@ -105,7 +105,7 @@ public final class JdbcLaneStore implements LaneStore {
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO lane (network, sender, holder) VALUES (?, ?, ?)"
                             + " ON CONFLICT (network, sender) DO NOTHING")) {
-                // In one order everywhere: two replicas that claim the same lanes must not wait for each other.
+                // A fixed order prevents deadlocks between replicas that claim the same lanes.
                 for (PublicKey sender : senders.stream()
                         .sorted(Comparator.comparing(PublicKey::toHex))
                         .toList()) {

@@ -88,7 +88,7 @@ public final class JdbcReceivedStore implements ReceivedStore {
 
     @Override
     public void requestSearches() {
-        // Without the condition SQLite would take what follows for a join's.
+        // Without the condition, SQLite would parse the next clause as part of a join.
         request("SELECT hash, 1, " + Search.FIRST_HEIGHT + " FROM network WHERE TRUE", upsert -> {});
     }
 

@@ -37,7 +37,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                     + " COALESCE(idempotency_key, former_key) AS named FROM transfer_event JOIN transfer ON transfer.id ="
                     + " transfer_id";
 
-    /** Of the payment what never changes, and of the step what was so then. */
+    /** The immutable fields of the payment, and its state at the time of the event. */
     private static final String SELECT_RECEIVED = "SELECT seq, at, received_event.network, id, kind, wallet_id,"
             + " account_index, recipient, sender, amount, memo, received_event.height, received_event.position,"
             + " received_event.block, received_event.block_at, received_event.state, received_event.version,"
@@ -52,7 +52,8 @@ public final class JdbcTransferFeed implements TransferFeed {
     }
 
     /**
-     * Takes numbers for steps of the current transaction, as its last thing but for writing them; returns the first.
+     * Allocates event numbers and returns the first. Call it at the end of the transaction, just before writing the
+     * events.
      */
     static long take(Connection connection, int count) throws SQLException {
         try (PreparedStatement update =
@@ -141,7 +142,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                         row);
     }
 
-    /** Conditions of a question, and the values in them. */
+    /** The conditions of a query and their parameters. */
     private static final class Wanted {
         private final StringBuilder sql = new StringBuilder();
         private final List<String> values = new ArrayList<>();

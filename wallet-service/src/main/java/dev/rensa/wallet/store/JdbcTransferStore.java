@@ -42,7 +42,7 @@ public final class JdbcTransferStore implements TransferStore {
     private static final String ENDED =
             " WHERE network = ? AND state IN ('failed', 'replaced', 'expired')" + " AND transaction_id IS NOT NULL";
 
-    /** Keys in one question: what both databases take with room to spare. */
+    /** Keys per query, well below the limits of both databases. */
     private static final int MAX_ASKED = 500;
 
     private final Database database;
@@ -186,7 +186,7 @@ public final class JdbcTransferStore implements TransferStore {
             statement.setString(2, sender.toHex());
             statement.setLong(3, chainNextNonce);
         };
-        // In two halves of 32 bits: together transfers may ask for more than a number of the database holds.
+        // Sums in two 32-bit halves, because the total can overflow a database integer.
         BigInteger asked = database.queryOne(
                         "SELECT COALESCE(SUM((amount + fee) / 4294967296), 0), COALESCE(SUM((amount + fee) %"
                                 + " 4294967296), 0) FROM transfer" + PROMISED,
@@ -312,7 +312,7 @@ public final class JdbcTransferStore implements TransferStore {
     /** Within the transaction of another store. */
     void record(Connection connection, List<Transition> transitions) throws SQLException {
         List<TransferRows.Change> changes = TransferRows.changes(transitions);
-        // What is there already goes first: it may give back the nonce that a new one has.
+        // Existing transfers are written first, because one may release a nonce that a new transfer uses.
         update(connection, changes.stream().filter(change -> !change.isNew()).toList());
         insert(connection, changes.stream().filter(TransferRows.Change::isNew).toList());
         for (Transition transition : transitions) {

@@ -176,7 +176,7 @@ public final class JdbcWebhookStore implements WebhookStore {
         });
     }
 
-    /** One replica at a time tells a webhook. */
+    /** Only one replica at a time delivers to a webhook. */
     private static boolean turn(Handle sql, String webhook, long nowMillis, long untilMillis) {
         return sql.createUpdate("UPDATE webhook SET busy_until = :untilMillis WHERE id = :webhook AND busy_until <="
                                 + " :nowMillis")

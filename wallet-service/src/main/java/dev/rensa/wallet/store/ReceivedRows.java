@@ -24,7 +24,7 @@ final class ReceivedRows {
     static final String INSERT = "INSERT INTO received_payment (" + COLUMNS
             + ", updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
-    /** Another block holds it: one of the current chain. */
+    /** The payment is now in another block, on the current chain. */
     static final String UPDATE =
             "UPDATE received_payment SET chain = 0, height = ?, position = ?, block = ?, block_at = ?,"
                     + " state = ?, version = ?, updated_at = ? WHERE network = ? AND id = ?";

@@ -59,7 +59,7 @@ final class RestoredRows {
         }
     }
 
-    /** A nonce that nothing was signed with is given back: the chain may have used it since. */
+    /** Releases nonces of unsigned transfers, because the chain may have used them since. */
     private static void hold(Connection connection, long nowMillis) throws SQLException {
         try (PreparedStatement update = connection.prepareStatement("UPDATE transfer SET state = 'requested',"
                 + " nonce = NULL, version = version + 1, updated_at = ?, reason_code = ?, reason = ?"

@@ -33,8 +33,8 @@ final class TransferRows {
             + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
-     * Only the version before may be stepped from: a lost update would be a lost payment. What is open is so on the
-     * current chain.
+     * Updates only the previous version, because a lost update would lose a payment. Open transfers always belong to
+     * the current chain.
      */
     static final String UPDATE = "UPDATE transfer SET state = ?, version = ?, updated_at = ?, nonce = ?, raw = ?,"
             + " height = ?, block = ?, reason_code = ?, reason = ?, transaction_id = ?,"
@@ -74,7 +74,7 @@ final class TransferRows {
     }
 
     /**
-     * What some steps make of a transfer.
+     * The combined effect of several steps on a transfer.
      *
      * @param firstVersion the version after the first of them
      * @param after the transfer after the last
@@ -86,7 +86,7 @@ final class TransferRows {
         }
     }
 
-    /** One change a transfer, in the order of their last steps: who gives a nonce back comes before who takes it. */
+    /** Returns one change per transfer, ordered by last step, so that a nonce is released before it is reused. */
     static List<Change> changes(List<Transition> transitions) {
         Map<TransferId, Change> changes = new LinkedHashMap<>();
         for (Transition transition : transitions) {

@@ -15,7 +15,7 @@ final class BlockEntry {
 
     private BlockEntry() {}
 
-    /** Moves the transfers that a block holds; also one that had ended and is mined after all. */
+    /** Updates the transfers in a block, including those that had already ended. */
     static void mine(Ledger ledger, Block block) {
         for (Transaction transaction : block.transactions()) {
             Optional<Transfer> transfer = ledger.find(transaction.id());
@@ -35,7 +35,7 @@ final class BlockEntry {
         }
     }
 
-    /** It is in that block. */
+    /** Marks the transfer as mined in the block. */
     static void mined(Ledger ledger, Transfer transfer, Transaction transaction, long height, BlockHash block) {
         ledger.step(
                 transfer,
@@ -66,7 +66,7 @@ final class BlockEntry {
                 "undone: its block " + transfer.block() + " at height " + transfer.height() + " was abandoned");
     }
 
-    /** Ends what is deep enough, and sends back what other blocks than its own stand for. */
+    /** Finalises transfers with enough confirmations, and undoes those whose block was replaced. */
     static void settle(Ledger ledger, List<FollowedBlock> entered, int confirmations) {
         Map<Long, BlockHash> canonical = new HashMap<>();
         entered.forEach(block -> canonical.put(block.height(), block.hash()));

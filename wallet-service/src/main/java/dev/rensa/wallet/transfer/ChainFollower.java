@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainFollower {
 
-    /** Blocks taken a round, so that a round ends. */
+    /** Maximum number of blocks per round, which limits its duration. */
     private static final int MAX_BLOCKS_A_ROUND = 500;
 
     /** Blocks committed together. */
@@ -46,12 +46,17 @@ final class ChainFollower {
     private final int confirmations;
     private final Heartbeat heartbeat;
 
-    /** Changed by the round's thread, and by the writer's while that one waits for it; read by others. */
+    /**
+     * Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only read.
+     */
     private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
 
     private BigInteger bestWork;
 
-    /** The name under which this process wrote down what is followed here; null if another one may have. As above. */
+    /**
+     * The replica id under which this process stored the followed blocks; null if another process may have stored them.
+     * The threading rule above applies.
+     */
     private @Nullable ReplicaId writtenAs;
 
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
@@ -85,12 +90,12 @@ final class ChainFollower {
         return followed.isEmpty() ? -1 : followed.lastKey();
     }
 
-    /** Whether this block is on the chain followed, or too far down to be looked up and to be left any more. */
+    /** Whether this block is on the followed chain, or too deep to be looked up or reorganised. */
     boolean stands(Block block) {
         return stands(block.height(), block.hash());
     }
 
-    /** The same of the block of that height and hash. */
+    /** The same check for a block given by height and hash. */
     boolean stands(long height, BlockHash hash) {
         BlockHash known = followed.get(height);
         return known == null ? height < height() : known.equals(hash);
@@ -102,7 +107,7 @@ final class ChainFollower {
         return known != null && known.toHex().equals(hash);
     }
 
-    /** Whether another block is followed at its height, or it is above all that are. */
+    /** Whether the followed chain has another block at its height, or ends below it. */
     boolean contradicts(Block block) {
         BlockHash known = followed.get(block.height());
         return block.height() > height() || (known != null && !known.equals(block.hash()));
@@ -116,7 +121,7 @@ final class ChainFollower {
     boolean follow(ChainReader chain) {
         StatusView status = chain.status();
         if (!status.ready()) {
-            // It is catching up: what it has not got yet says nothing about what there is.
+            // The node is syncing, so blocks that it lacks may still exist.
             return false;
         }
         BlockHash tip = BlockHash.fromHex(status.tip());
@@ -144,7 +149,10 @@ final class ChainFollower {
         }
     }
 
-    /** The first sight of a network: with nothing under way, nothing of ours that is not final is in its blocks so far. */
+    /**
+     * Starts following a new network. Without open transfers, its existing blocks contain no transfer of this wallet
+     * that is not final.
+     */
     private void begin(ChainReader chain, StatusView status, BlockHash tip) {
         List<FollowedBlock> first = new ArrayList<>();
         first.add(new FollowedBlock(0, network));
@@ -159,7 +167,7 @@ final class ChainFollower {
         commit(0, first, List.of(), new BigInteger(status.work()));
     }
 
-    /** An account that came in while no node was seen may have a past in the blocks that are passed over. */
+    /** An account added while no node was available may have payments in the skipped blocks. */
     private void searchForWhatCameBefore() {
         if (received.hasAccounts()) {
             received.requestSearch(network);
@@ -214,7 +222,7 @@ final class ChainFollower {
             heartbeat.beat();
             Optional<Block> block = read(chain, height, fork);
             if (block.isEmpty() || !block.get().header().parent().equals(parent)) {
-                // The chain changed while we read it: the next round sees how.
+                // The chain changed during the read. The next round handles the change.
                 break;
             }
             parent = block.get().hash();
@@ -234,7 +242,10 @@ final class ChainFollower {
         }
     }
 
-    /** A block to be connected. One that no node has counts for something only right above the fork: what was read goes first. */
+    /**
+     * Reads a block to connect. A block that no node has matters only directly above the fork, so that blocks already
+     * read are connected first.
+     */
     private static Optional<Block> read(ChainReader chain, long height, long fork) {
         try {
             return chain.block(height);
@@ -247,9 +258,9 @@ final class ChainFollower {
     }
 
     /**
-     * Goes on above blocks that no node has. Nothing is concluded from them: transfers that may be in them keep their state, and
-     * are looked up again, as is what they paid to accounts here, once a node has every block. Transfers that a backup held are
-     * found in no other way, so while there are any, this waits for such a node.
+     * Skips blocks that no node has. Transfers that may be in them keep their state. These transfers and received
+     * payments are looked up again when a node has every block. Held transfers from a backup can be found only by
+     * reading blocks, so nothing is skipped while any exist.
      *
      * @return whether the node is on the chain followed
      */
@@ -282,7 +293,7 @@ final class ChainFollower {
         return commit(fork, passed, List.of(), bestWork.max(new BigInteger(status.work())));
     }
 
-    /** Enters blocks; false if another process was found to have written others, with which the next round goes on. */
+    /** Records blocks. Returns false if another process stored different ones; the next round continues from those. */
     private boolean commit(long fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
         List<FollowedBlock> entered = List.copyOf(connected);
         List<Block> brought = List.copyOf(blocks);

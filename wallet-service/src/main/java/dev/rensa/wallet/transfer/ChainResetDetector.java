@@ -13,17 +13,17 @@ final class ChainResetDetector {
     /** A chain that shares nothing with one of fewer blocks than this may just have been reset. */
     private static final int MIN_HEIGHT = 10;
 
-    /** Rounds, of a second or more each, in which nothing but the new beginning may be seen before it is believed. */
+    /** Number of consecutive rounds, each at least one second, that must see only the new chain to confirm a reset. */
     private static final int ROUNDS = 30;
 
     private static final System.Logger LOG = System.getLogger(ChainResetDetector.class.getName());
 
-    /** Rounds in a row that saw a new beginning. */
+    /** Consecutive rounds that saw a new chain. */
     private int rounds;
 
     /**
-     * Looks once more. Only another first mined block proves a new beginning, and only when nothing else is seen for a while: a
-     * single node whose data were wiped must not end payments that the others still hold.
+     * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
+     * wiped node must not end payments that other nodes still have.
      */
     boolean isCertain(ChainReader chain, NavigableMap<Long, BlockHash> followed) {
         BlockHash first = followed.get(ChainFollower.FIRST_MINED);
@@ -45,7 +45,7 @@ final class ChainResetDetector {
         rounds = 0;
     }
 
-    /** Ends what was open, uncommitted. On the writer thread. */
+    /** Ends all open transfers without committing. Runs on the writer thread. */
     static void end(Ledger ledger) {
         LOG.log(
                 System.Logger.Level.WARNING,

@@ -26,8 +26,8 @@ public final class Changes {
     }
 
     /**
-     * Offers a higher fee. The answer fails with {@link TransferRefusedException} if the transfer is mined or has ended, or
-     * the fee is too low, or more than the account can pay beside what else it has promised.
+     * Offers a higher fee. The result fails with {@link TransferRefusedException} if the transfer is mined or has
+     * ended, or the fee is too low, or more than the account can pay in addition to its open transfers.
      *
      * @param view the account as a node sees it
      */
@@ -105,7 +105,7 @@ public final class Changes {
         }
     }
 
-    /** Least fee in mon with which nodes replace a transfer's transactions; 1 mon beside it always fits into an amount. */
+    /** Minimum fee in mon to replace a transfer's transactions. Adding 1 mon to it never overflows. */
     static long leastFee(Transfer transfer) {
         long fee = transfer.highestFee();
         long more = Math.max(1, Math.ceilDiv(fee, REPLACEMENT_SHARE));

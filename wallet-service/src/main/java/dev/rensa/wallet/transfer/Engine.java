@@ -30,7 +30,7 @@ public final class Engine implements AutoCloseable {
             SecureRandom random,
             Clock clock) {
         AtomicReference<Outcomes> outcomes = new AtomicReference<>();
-        // The broadcaster gets its first transfer from the writer, so the writer is there when its first report comes.
+        // The broadcaster gets transfers from the writer, so the writer exists before the first report.
         this.broadcaster = new TransactionBroadcaster(
                 nodes,
                 report -> Objects.requireNonNull(outcomes.get(), "set below").enter(report));
@@ -64,7 +64,7 @@ public final class Engine implements AutoCloseable {
         return tracker;
     }
 
-    /** Stops both threads; what is open goes on at the next start. */
+    /** Stops both threads. Open transfers resume at the next start. */
     @Override
     public void close() {
         writer.close();

@@ -18,7 +18,7 @@ final class FailureLog {
         }
     }
 
-    /** The same of one whose message says everything. */
+    /** Logs a failure whose message is sufficient without the cause. */
     void log(String what) {
         if (isDue()) {
             logger.log(System.Logger.Level.WARNING, what);

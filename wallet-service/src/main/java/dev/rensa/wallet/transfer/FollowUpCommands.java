@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 final class FollowUpCommands {
 
-    /** Transfers that get their nonces and signatures in one commit; between two of these others have their turn. */
+    /** Transfers that get nonces and signatures in one commit. Other commands run between these commits. */
     private static final int MAX_A_COMMIT = 512;
 
     private final TransferWriter writer;
@@ -21,7 +21,7 @@ final class FollowUpCommands {
         this.broadcaster = broadcaster;
     }
 
-    /** Has them get their nonces and signatures soon. For the writer thread. */
+    /** Schedules nonce assignment and signing. Runs on the writer thread. */
     void later(BlockHash network, List<Transfer> requested) {
         List<TransferId> ids = requested.stream().map(Transfer::id).toList();
         for (int from = 0; from < ids.size(); from += MAX_A_COMMIT) {

@@ -16,7 +16,7 @@ final class ForeignLaneSpending {
         asked.computeIfAbsent(sender, key -> new MonSum()).add(mon);
     }
 
-    /** Mon promised by what is written and what is not yet; 2⁶³ − 1 where it is more. */
+    /** Mon reserved by committed and uncommitted transfers, capped at 2⁶³ − 1. */
     long promised(PublicKey sender, long written) {
         MonSum promised = new MonSum();
         promised.add(written);
@@ -27,7 +27,7 @@ final class ForeignLaneSpending {
         return promised.mon();
     }
 
-    /** All of it is written. */
+    /** Called after the spending is committed. */
     void clear() {
         asked.clear();
     }

@@ -11,7 +11,7 @@ final class Funds {
 
     private Funds() {}
 
-    /** Mon that orders take together; as much as there can be when it is more. */
+    /** Total cost of the orders in mon, capped at the maximum value. */
     static long cost(List<Order> orders) {
         long sum = 0;
         for (Order order : orders) {
@@ -31,9 +31,9 @@ final class Funds {
     }
 
     /**
-     * Refuses what the account cannot pay.
+     * Rejects an amount that the account cannot pay.
      *
-     * @param promised mon that open transfers take which the account has not paid in that view
+     * @param promised mon reserved by open transfers that the account has not paid in that view
      */
     static void requirePayable(long cost, AccountView view, long promised) {
         long available = view.balance() - promised;

@@ -11,7 +11,7 @@ import java.util.Set;
 /** The lanes of one network that this process holds. Owned by the writer thread. */
 final class HeldLanes {
 
-    /** Holds the list of followed blocks, as a lane does its sender: no account has this key. */
+    /** The lane that grants the right to write the followed blocks. No account has this key. */
     private static final PublicKey CHAIN = PublicKey.ZERO;
 
     private final BlockHash network;
@@ -49,12 +49,12 @@ final class HeldLanes {
         return held.size();
     }
 
-    /** Whether it is this process that writes down which blocks were followed. */
+    /** Whether this process records the followed blocks. */
     boolean keepsChain() {
         return held.contains(CHAIN);
     }
 
-    /** Renews the lease, frees the lanes of the dead, and takes free ones; returns those that are new. */
+    /** Renews the lease, frees the lanes of expired replicas and claims free lanes. Returns the newly claimed ones. */
     Set<PublicKey> tend() {
         if (!lanes.renew(replica)) {
             throw new LostLeaseException(replica);

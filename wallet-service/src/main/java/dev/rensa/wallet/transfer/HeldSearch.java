@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldSearch {
 
-    /** Blocks looked through a round, so that a round ends. */
+    /** Maximum number of blocks per round, which limits its duration. */
     private static final int MAX_BLOCKS_A_ROUND = 500;
 
     private final TransferWriter writer;
@@ -33,9 +33,9 @@ final class HeldSearch {
     }
 
     /**
-     * What is looked for.
+     * The target of the search.
      *
-     * @param here changes when the lanes are taken again: what was read in between was read without them
+     * @param here changes when the lanes are claimed again, because blocks read in between were not checked for them
      */
     private record Wanted(UncheckedTransfers here, Set<TransferId> ids, Set<PublicKey> senders) {
         boolean covers(Wanted other) {
@@ -44,7 +44,7 @@ final class HeldSearch {
     }
 
     /**
-     * Looks through some more blocks, if anything is wanted; all of them are on the chain followed.
+     * Searches the next blocks of the followed chain, if any transfers need it.
      *
      * @throws dev.rensa.wallet.node.UnknownHistoryException if no node has the next one: what is held stays held
      */
@@ -64,7 +64,7 @@ final class HeldSearch {
             heartbeat.beat();
             Optional<Block> block = chain.block(next);
             if (block.isEmpty() || !follower.stands(block.get())) {
-                // The chain changed while it was read: the next round goes on.
+                // The chain changed during the read. The next round handles the change.
                 return;
             }
             enter(network, block.get(), current);

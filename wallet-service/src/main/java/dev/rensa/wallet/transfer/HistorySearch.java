@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class HistorySearch {
 
-    /** Blocks a round, so that new blocks do not wait long. They are in memory together. */
+    /** Blocks per round, so that new blocks do not wait long. They are in memory together. */
     private static final int MAX_BLOCKS_A_ROUND = 50;
 
     private final Network network;
@@ -53,8 +53,8 @@ final class HistorySearch {
     }
 
     /**
-     * Goes on with a search that was asked for, if this is the process that writes down what blocks bring. Where no
-     * node has the next block the search stays there, and newer blocks are looked through meanwhile.
+     * Continues a requested search if this process records the followed blocks. If no node has the next block, the
+     * stored progress stays there and newer blocks are searched meanwhile.
      *
      * @param follower is at or below the best node's height, and handles newer blocks
      * @throws UnknownHistoryException if only blocks are left that no node has
@@ -104,7 +104,7 @@ final class HistorySearch {
             heartbeat.beat();
             Optional<Block> block = chain.block(height);
             if (block.isEmpty() || follower.contradicts(block.get())) {
-                // Once the chain was followed, this is looked at again.
+                // Retried after the follower has caught up.
                 return Optional.empty();
             }
             blocks.add(block.get());

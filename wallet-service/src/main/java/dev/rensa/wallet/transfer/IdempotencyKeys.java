@@ -20,7 +20,7 @@ final class IdempotencyKeys {
 
     private record Name(WalletId wallet, String key) {}
 
-    /** Reads what the keys of these requests stand for already. */
+    /** Loads the existing transfers for the keys of these requests. */
     IdempotencyKeys(TransferStore store, BlockHash network, Collection<TransferRequest> requests) {
         Map<WalletId, Set<String>> asked = new HashMap<>();
         for (TransferRequest request : requests) {
@@ -52,7 +52,7 @@ final class IdempotencyKeys {
         return Optional.ofNullable(earlier);
     }
 
-    /** From now on its key stands for it. */
+    /** Maps the transfer's idempotency key to it. */
     void add(Transfer transfer) {
         String key = transfer.idempotencyKey();
         if (key != null) {

@@ -26,7 +26,7 @@ final class Lane {
     /** RESERVED to MINED. */
     private final NavigableMap<Long, Transfer> byNonce = new TreeMap<>();
 
-    /** Nonces that were handed out to transfers that ended unmined; they go first. */
+    /** Nonces of transfers that ended unmined. They are reused first. */
     private final TreeSet<Long> freed = new TreeSet<>();
 
     private long nextNonce;
@@ -60,8 +60,8 @@ final class Lane {
     }
 
     /**
-     * The transfer that a transaction pays which was not signed here: another wallet of the same keys signed it, as the one
-     * does that a backup is of.
+     * Returns the transfer paid by a transaction from another wallet with the same keys, such as the source of a
+     * backup.
      */
     Optional<Transfer> paidBy(Transaction transaction) {
         return holderOf(transaction.nonce())
@@ -73,7 +73,7 @@ final class Lane {
                         .findFirst());
     }
 
-    /** Whether nodes have transactions of this account that wait and are not ours. */
+    /** Whether nodes have pending transactions of this account that this wallet did not create. */
     boolean hasForeignPending(AccountView view) {
         for (long nonce = view.nextNonce(); nonce < view.pendingNextNonce(); nonce++) {
             if (!byNonce.containsKey(nonce)) {
@@ -83,19 +83,19 @@ final class Lane {
         return false;
     }
 
-    /** Takes in what a node says. Transactions that others made with the same key move the next nonce. */
+    /** Applies a node's view of the account. External transactions with the same key advance the next nonce. */
     void learn(AccountView view) {
         known = true;
         nextNonce = Math.max(nextNonce, Math.max(view.nextNonce(), view.pendingNextNonce()));
         freed.headSet(view.nextNonce()).clear();
     }
 
-    /** Mon promised by transfers that the account at {@code chainNextNonce} has not paid yet; 2⁶³ − 1 where it is more. */
+    /** Mon reserved by transfers that are unpaid at {@code chainNextNonce}, capped at 2⁶³ − 1. */
     long promised(long chainNextNonce) {
         return promise(chainNextNonce).mon();
     }
 
-    /** The same without one of them. */
+    /** The reserved mon, excluding one transfer. */
     long promisedToOthers(Transfer transfer, long chainNextNonce) {
         MonSum promise = promise(chainNextNonce);
         Long nonce = transfer.nonce();
@@ -127,7 +127,7 @@ final class Lane {
         return free != null ? free : nextNonce++;
     }
 
-    /** Puts a transfer in its place, by its state. */
+    /** Indexes a transfer by its state. */
     void add(Transfer transfer) {
         Long nonce = transfer.nonce();
         if (transfer.state() == TransferState.REQUESTED) {
@@ -199,7 +199,7 @@ final class Lane {
         }
     }
 
-    /** One that ended long ago may have had the nonce that another has now. */
+    /** The nonce of an ended transfer may now belong to another transfer. */
     private boolean isHere(long nonce, Transfer transfer) {
         Transfer present = byNonce.get(nonce);
         return present != null && present.id().equals(transfer.id());

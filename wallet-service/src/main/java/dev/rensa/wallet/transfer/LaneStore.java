@@ -13,10 +13,10 @@ import java.util.Set;
  */
 public interface LaneStore {
 
-    /** Whether other processes may use the same storage. If not, joining buries everyone else. */
+    /** Whether other processes may use the same storage. If not, joining removes all other replicas. */
     boolean isShared();
 
-    /** Joins under a name that nobody had. */
+    /** Registers a replica under a new id. */
     void join(ReplicaId replica, Duration lease);
 
     /** Leaves; its lanes are free at once. */

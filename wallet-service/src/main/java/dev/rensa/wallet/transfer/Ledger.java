@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Ledger {
 
-    /** How long a lane stays held that nobody uses. */
+    /** How long an unused lane stays held. */
     private static final long IDLE_LANE_MILLIS = 300_000;
 
     private static final System.Logger LOG = System.getLogger(Ledger.class.getName());
@@ -93,8 +93,8 @@ final class Ledger {
     }
 
     /**
-     * Renews the lease, takes in lanes that became free and requests that other replicas accepted for ours, and gives back
-     * lanes that were empty now and the last time; returns transfers to be delivered.
+     * Renews the lease, claims free lanes, and loads requests that other replicas accepted for held lanes. Releases
+     * lanes that were empty in this call and the previous one. Returns the transfers to submit.
      */
     List<Transfer> tend() {
         if (!heldLanes.isShared()) {
@@ -117,7 +117,7 @@ final class Ledger {
         return advance(foreign);
     }
 
-    /** Whether this process writes down which blocks were followed. */
+    /** Whether this process records the followed blocks. */
     boolean keepsChain() {
         return heldLanes.keepsChain();
     }
@@ -127,7 +127,10 @@ final class Ledger {
         return heldLanes.replica();
     }
 
-    /** Has all that is open compared with the chain: another list of blocks is followed now, and none of the former undone. */
+    /**
+     * Marks all open transfers for a check against the chain. The list of followed blocks was replaced without undoing
+     * the old blocks.
+     */
     void doubtAll() {
         if (heldLanes.isShared()) {
             UncheckedTransfers fresh = new UncheckedTransfers();
@@ -136,19 +139,19 @@ final class Ledger {
         }
     }
 
-    /** What came from another replica, or was followed on another list of blocks than the one that is followed now. */
+    /** Transfers that came from another replica, or were tracked on a previous list of blocks. */
     UncheckedTransfers unchecked() {
         return unchecked;
     }
 
-    /** A transfer that ended unmined, by its transaction; only for senders that have such. */
+    /** Finds a transfer that ended unmined by its transaction. Only senders with such transfers are checked. */
     Optional<Transfer> findEnded(Transaction transaction) {
         return endedSenders.contains(transaction.sender())
                 ? store.findEnded(network, transaction.id())
                 : Optional.empty();
     }
 
-    /** The open transfer that a transaction pays which was not signed here. */
+    /** Returns the open transfer paid by a transaction that another wallet signed. */
     Optional<Transfer> findPaidElsewhere(Transaction transaction) {
         return open.laneOf(transaction.sender()).flatMap(lane -> lane.paidBy(transaction));
     }
@@ -199,7 +202,7 @@ final class Ledger {
     }
 
     /**
-     * Takes a request in, uncommitted.
+     * Adds a request without committing.
      *
      * @param view the sender's account as a node sees it
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
@@ -209,7 +212,7 @@ final class Ledger {
     }
 
     /**
-     * Takes many requests of one account in, all or none, uncommitted.
+     * Adds several requests of one account, all or none, without committing.
      *
      * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
      */
@@ -312,7 +315,10 @@ final class Ledger {
         return transfer;
     }
 
-    /** Ends a transfer unmined, uncommitted. Its nonce goes to the next one, as the chain takes no nonce before it. */
+    /**
+     * Ends an unmined transfer without committing. The next transfer reuses its nonce, because the chain allows no
+     * gaps.
+     */
     Transfer end(Transfer transfer, TransferState end, String code, String detail) {
         return end(transfer, end, Transition.WALLET, code, detail);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record MinedPosition(Transaction transaction, Node.BlockPosition position) {
 
     /**
-     * Looks for each of them that pays; not for those that only use up the nonce.
+     * Looks up each paying transaction, and skips those that only consume the nonce.
      *
      * @throws UnknownHistoryException if one of them may be in a block that no node has
      */
@@ -60,7 +60,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
         }
     }
 
-    /** Every node knows where accounts stand: a transaction whose nonce is still to come is in no block. */
+    /** Every node knows account states. A transaction whose nonce is not used yet is in no block. */
     private static boolean isNonceFree(Transaction transaction, Node chain) {
         String sender = new Address(chain.status().addressPrefix(), transaction.sender()).toString();
         return chain.account(sender).nextNonce() <= transaction.nonce();

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class NonceGapFiller {
 
-    /** Most that such a transaction offers, in mon: 0.01 coins. */
+    /** Maximum fee of such a transaction, in mon: 0.01 coins. */
     static final long MAX_FEE = 1_000_000;
 
     /** Where the network's minimum is high, this many times the minimum is permitted instead. */
@@ -45,7 +45,7 @@ final class NonceGapFiller {
     private record Offer(TransactionId transaction, long height) {}
 
     /**
-     * What holds up an account.
+     * The reasons why an account is blocked.
      *
      * @param gaps nonces that no transfer had in two rounds
      * @param stalled whether a transaction that only uses up a nonce was refused, or waits for too long
@@ -79,7 +79,10 @@ final class NonceGapFiller {
                 .toList();
     }
 
-    /** Refused, or next in order and not mined for a while: before its turn a higher fee does nothing for it. */
+    /**
+     * Whether it was rejected, or has the next nonce and has waited too long. A higher fee does not help while earlier
+     * nonces are unmined.
+     */
     private boolean isStalled(Transfer transfer, AccountView view) {
         Transaction transaction = transfer.transaction();
         if (transaction == null || transaction.nonce() < view.nextNonce()) {
@@ -167,7 +170,7 @@ final class NonceGapFiller {
         return ledger.commitRequested(fillers);
     }
 
-    /** What nodes ask for a transfer without a memo that is to be mined soon. */
+    /** The estimated fee of a transfer without a memo that should be mined soon. */
     private static long asked(FeesView fees) {
         return fees.estimates().stream()
                 .filter(estimate -> estimate.urgency().equals(URGENCY))

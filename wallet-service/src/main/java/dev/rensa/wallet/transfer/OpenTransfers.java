@@ -62,7 +62,7 @@ final class OpenTransfers {
         return idle;
     }
 
-    /** Forgets where accounts stand. */
+    /** Clears the cached account states. */
     void forgetLanes() {
         lanes.clear();
         byId.values().forEach(transfer -> lane(transfer.sender()).add(transfer));

@@ -13,7 +13,7 @@ import dev.rensa.protocol.money.Amount;
 public record Order(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo) {
 
     /**
-     * What it takes from the sender.
+     * The total cost to the sender.
      *
      * @throws ArithmeticException if that is beyond 2⁶³ − 1 mon
      */

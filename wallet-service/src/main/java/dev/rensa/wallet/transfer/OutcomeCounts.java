@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts ended transfers by outcome since the start of this process. Thread-safe. */
 public final class OutcomeCounts {
 
-    /** A way to end. */
+    /** The outcome of a transfer. */
     public enum Ending {
         /** Paid, with as many confirmations as are asked for. */
         FINAL,
@@ -37,7 +37,7 @@ public final class OutcomeCounts {
         }
     }
 
-    /** What was made durable; steps that end nothing count for nothing. */
+    /** Counts the committed steps that end a transfer. */
     void count(Collection<Transition> committed) {
         for (Transition transition : committed) {
             Transfer after = transition.after();
@@ -59,7 +59,7 @@ public final class OutcomeCounts {
         };
     }
 
-    /** How often transfers ended so. */
+    /** Returns the number of transfers with this outcome. */
     public long count(Ending ending) {
         return adder(ending).sum();
     }

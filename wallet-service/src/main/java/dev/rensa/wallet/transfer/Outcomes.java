@@ -45,7 +45,7 @@ public final class Outcomes {
         if (refusal.permanent() && current.former().isEmpty()) {
             ledger.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
-            // Once a reason, not once a try: the audit log must not grow while a node is full.
+            // Recorded once per reason, not per attempt, so that the audit log does not grow while a node is full.
             ledger.step(
                     current,
                     current.waiting(refusal.code(), refusal.detail(), ledger.now()),

@@ -21,6 +21,6 @@ public record Payout(
         long total,
         boolean formerChain) {
 
-    /** What one commit takes in a second or two on a modest disk. */
+    /** Maximum number of lines. A modest disk commits them in one or two seconds. */
     public static final int MAX_LINES = 10_000;
 }

@@ -23,15 +23,15 @@ public final class Payouts {
     }
 
     /**
-     * Accepts a payout: when the answer comes, all of it is durable, and nothing was signed before. It fails with
-     * {@link TransferRefusedException}, and nothing of it was kept then.
+     * Accepts a payout. It is durable when the result arrives, and nothing is signed before that. If it fails with
+     * {@link TransferRefusedException}, nothing was stored.
      *
      * @param view the sender's account as a node sees it
      */
     public CompletionStage<Accepted> accept(PayoutRequest request, AccountView view) {
         return ask(request, view)
                 .exceptionallyCompose(failure -> failure instanceof RequestTakenException
-                        // Another replica accepted it at the same moment, and its answer is to be had now.
+                        // Another replica accepted it concurrently, and that result is now available.
                         ? ask(request, view)
                         : CompletableFuture.failedStage(failure));
     }
@@ -40,7 +40,7 @@ public final class Payouts {
         return writer.with(request.network(), ledger -> accept(ledger, request, view));
     }
 
-    /** Whether a payout of this name was accepted before: then it is answered, and not judged again. */
+    /** Whether a payout with this key was accepted before. It is then replayed without further checks. */
     public boolean isRepeated(BlockHash network, WalletId wallet, String idempotencyKey) {
         return store.findByIdempotencyKey(network, wallet, idempotencyKey).isPresent();
     }

@@ -25,12 +25,12 @@ public final class Restoration {
         this.tracker = tracker;
     }
 
-    /** Work that puts something else into the store. */
+    /** Work that replaces the stored data. */
     public interface Replacement<T> {
         /**
-         * Does it.
+         * Runs the work.
          *
-         * @param progress to be called every now and then: else the wallet looks dead
+         * @param progress must be called regularly, or the liveness check fails
          */
         T replace(Runnable progress) throws IOException;
     }
@@ -59,11 +59,11 @@ public final class Restoration {
     }
 
     /**
-     * How a release went.
+     * The result of a release.
      *
-     * @param released transfers that go on now
-     * @param held transfers of accounts of which transactions wait in the nodes that this wallet does not know, or of which
-     *     blocks may tell that it has not looked through yet
+     * @param released number of released transfers
+     * @param held transfers that stay held, because their account has unknown pending transactions or may appear in
+     *     unread blocks
      */
     public record Released(int released, int held) {}
 

@@ -48,7 +48,10 @@ final class StalledTransferCheck {
         this.heartbeat = heartbeat;
     }
 
-    /** Looks after every lane that has open transfers. A lane that fails is left to the next round and stops no other. */
+    /**
+     * Checks every lane with open transfers. A lane that fails is retried in the next round and does not affect the
+     * others.
+     */
     void lookAfter(Network network, ChainReader chain, ChainFollower follower) {
         List<PublicKey> senders = WriterReplies.await(writer.with(network.hash(), Ledger::busySenders));
         int unanswered = 0;
@@ -94,12 +97,12 @@ final class StalledTransferCheck {
         }
     }
 
-    /** Asks once more before a transfer is given up: a payment that is on the chain must never be called replaced. */
+    /** Checks again before ending a transfer, because a mined payment must never be reported as replaced. */
     private void conclude(Network network, ChainReader chain, Transfer displaced) {
         Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
         WriterReplies.await(writer.with(network.hash(), ledger -> {
             Transfer current = ledger.current(displaced.id());
-            // What was changed meanwhile has a transaction that the node was not asked about: the next round asks.
+            // A transfer that changed meanwhile has an unchecked transaction. The next round checks it.
             if (current != null && current.version() == displaced.version()) {
                 conclude(ledger, current, place);
                 ledger.commit();
@@ -136,7 +139,7 @@ final class StalledTransferCheck {
         lane.learn(view);
         List<Transfer> deliver = new ArrayList<>(ledger.sign(lane.reserved()));
         deliver.addAll(ledger.advance(lane.waiting()));
-        // What the chain says counts once the wallet has looked through the very block that it is said of.
+        // Chain state is used only after the wallet has processed the block that it refers to.
         if (follower.hasFollowed(view.height(), view.block())) {
             lane.underWay().forEach(transfer -> endDead(ledger, transfer, view, displaced));
             lane.waiting().stream()
@@ -160,8 +163,8 @@ final class StalledTransferCheck {
     }
 
     /**
-     * Whether it is to take the place of an earlier transaction. The account's view does not tell which of them a node has, and
-     * one that was down when the others replaced it may still have the earlier one: so it is brought until it is mined.
+     * Whether it replaces an earlier transaction. The account view does not show which one a node has, and a node that
+     * was down may still have the earlier one. A replacement is therefore resubmitted until it is mined.
      */
     private static boolean isReplacement(Transfer transfer) {
         Transaction transaction = transfer.transaction();

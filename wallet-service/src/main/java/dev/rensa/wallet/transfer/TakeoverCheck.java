@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class TakeoverCheck {
 
-    /** Transfers a round, so that a round ends. */
+    /** Maximum number of transfers per round, which limits its duration. */
     private static final int MAX_A_ROUND = 500;
 
     private final TransferWriter writer;

@@ -72,12 +72,12 @@ public final class Tracker {
      * How transfers are tracked.
      *
      * @param confirmations blocks from the one that holds a transfer to the tip, both included, that make it final
-     * @param resubmitInterval time between two looks at transfers that do not move
+     * @param resubmitInterval time between checks of stalled transfers
      * @param lease how long a process may be silent before another one that shares its database takes its lanes
      */
     public record Settings(int confirmations, Duration resubmitInterval, Duration lease) {}
 
-    /** Follows the chain, and every so often looks after what does not move. Without a usable node it does nothing. */
+    /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
     public void round() {
         heartbeat.beat();
         rounds.lock();
@@ -89,7 +89,7 @@ public final class Tracker {
         }
     }
 
-    /** Work that may fail as files do. */
+    /** Work that can fail with an I/O error. */
     interface Work<T> {
         T run() throws IOException;
     }
@@ -151,7 +151,7 @@ public final class Tracker {
         searchHistory(network, chain, current);
     }
 
-    /** Height up to which transfers' states tell the chain; -1 before the first look. Safe for every thread. */
+    /** Height up to which transfer states reflect the chain; -1 before the first round. Thread-safe. */
     public long height() {
         return height;
     }
@@ -167,7 +167,8 @@ public final class Tracker {
         if (current == null || !current.network().equals(network.hash())) {
             current = new ChainFollower(
                     network, store, received, writer, network.confirmations(settings.confirmations()), heartbeat);
-            // It goes on from the written list, which need not be the one that the lanes in memory were followed on.
+            // Following resumes from the stored blocks, which may differ from those that the lanes in memory were
+            // tracked on.
             WriterReplies.await(writer.with(network.hash(), ledger -> {
                 ledger.doubtAll();
                 return true;
@@ -187,7 +188,7 @@ public final class Tracker {
         }
     }
 
-    /** Last, and what it fails by is its own: an old block that cannot be read stops no payment. */
+    /** Runs last and handles its own failures, so that an unreadable old block stops no payment. */
     private void searchHistory(Network network, ChainReader chain, ChainFollower current) {
         HistorySearch older = history;
         if (older == null) {

@@ -34,8 +34,8 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
 
     /**
-     * Time from one submission to the next, unless a whole batch waits. A single transfer goes at once; of a stream of them
-     * many go together, which costs nodes, wallet and database less than each alone. Blocks come a hundred times as seldom.
+     * Minimum time between submissions, unless a full batch is waiting. A single transfer is sent immediately. Under
+     * load, batching reduces the cost for nodes, wallet and database. The block interval is a hundred times longer.
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -78,7 +78,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
         loop.start();
     }
 
-    /** Takes transfers to the nodes, soon. */
+    /** Queues transfers for submission. */
     public void deliver(List<Transfer> signed) {
         for (Transfer transfer : signed) {
             if (!queue.offer(transfer)) {
@@ -131,7 +131,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
         }
     }
 
-    /** A transfer that one node took is on its way, whatever the others say. */
+    /** A transfer counts as submitted if at least one node accepted it. */
     private static Report report(List<Transfer> transfers, List<BatchView> answers) {
         Set<Integer> refused = null;
         for (BatchView answer : answers) {

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param network block 0's hash of the network that it is for
  * @param account index of the sender in its wallet
  * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
- * @param idempotencyKey what the client named it, if it did
- * @param requestHash SHA-256 of the request, in hexadecimal: tells a repeated request from another one
+ * @param idempotencyKey the client's key, if any
+ * @param requestHash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
  * @param version steps so far, from 0
  * @param nonce from RESERVED on
- * @param transaction from SIGNED on: the one that is brought to the nodes, or that was mined
- * @param former earlier ones of the same nonce that it stands in for; one of them may be mined in its stead
+ * @param transaction from SIGNED on: the one that is submitted to the nodes, or that was mined
+ * @param former earlier ones of the same nonce that it replaces; one of them may be mined instead
  * @param height of the canonical block that holds it, when mined
  * @param block that block's hash
  * @param reasonCode why it ended, or why it waits
@@ -50,19 +50,19 @@ public record Transfer(
         @Nullable String reason,
         int chain) {
 
-    /** What a client asked for. */
+    /** A transfer that a client requested. */
     public static final String PAYMENT = "payment";
 
     /** One mon from the sender to itself, to fill a nonce that others wait for. */
     public static final String GAP_FILLER = "mend";
 
-    /** Reason of one that a backup held unsigned: whether it was paid since is not known. */
+    /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */
     public static final String RESTORED = "restored";
 
     /** Reason of one that was open when its network was reset. */
     public static final String NETWORK_RESET = "network-reset";
 
-    /** A fresh one, as it was asked for. */
+    /** Creates a transfer from a request. */
     static Transfer requested(TransferId id, TransferRequest request, String kind, long now) {
         return new Transfer(
                 id,
@@ -88,7 +88,7 @@ public record Transfer(
                 0);
     }
 
-    /** As it stood when it was accepted. */
+    /** Returns the transfer as it was accepted. */
     public Transfer asRequested() {
         return requested(
                 id,
@@ -108,7 +108,7 @@ public record Transfer(
         return copy(state, version, updatedAtMillis, nonce, transaction, earlier, height, block, reasonCode, reason);
     }
 
-    /** What it takes from the sender at most, whichever of its transactions is mined. */
+    /** The maximum cost to the sender, whichever of its transactions is mined. */
     public long cost() {
         long cost = order.cost().mon();
         if (transaction != null) {
@@ -136,12 +136,12 @@ public record Transfer(
                 && candidate.memo().equals(order.memo());
     }
 
-    /** Whether it is to end without having paid. */
+    /** Whether it is being cancelled. */
     public boolean isBeingCancelled() {
         return transaction != null && !isPaidBy(transaction);
     }
 
-    /** Whether it ended with a chain that its network left: the current one holds nothing of it. */
+    /** Whether it ended before a network reset. The current chain does not contain it. */
     public boolean isOfFormerChain() {
         return chain < 0 || NETWORK_RESET.equals(reasonCode);
     }
@@ -201,7 +201,7 @@ public record Transfer(
         return copy(end, version + 1, now, nonce, transaction, former, null, null, code, detail);
     }
 
-    /** Stays where it is, with the reason why. */
+    /** Keeps the state and records the reason. */
     Transfer waiting(String code, String detail, long now) {
         return copy(state, version + 1, now, nonce, transaction, former, height, block, code, detail);
     }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TransferFeed {
 
-    /** Most numbers that one page looks through, so that a filter that nothing passes holds up nobody. */
+    /** Maximum number of events scanned per page, so that a filter without matches cannot delay others. */
     long MAX_SPAN = 10_000;
 
     /**
-     * What is wanted.
+     * An event filter.
      *
      * @param wallet of this wallet alone
      * @param transfer of this transfer alone
@@ -33,18 +33,18 @@ public interface TransferFeed {
     /**
      * A page.
      *
-     * @param upTo number up to which all that is wanted has been seen with it
+     * @param upTo sequence number up to which events were scanned
      */
     record Page(List<Notice> notices, long upTo) {}
 
     /** The number of the last step; 0 before the first. */
     long last();
 
-    /** Another one since the wallet was restored from a backup: its numbers are not those of its former self. */
+    /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */
     long epoch();
 
     /**
-     * What is wanted of the steps above a number.
+     * Returns the matching events after a sequence number.
      *
      * @param limit 1 to 1,000
      */

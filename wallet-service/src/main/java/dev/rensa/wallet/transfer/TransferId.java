@@ -20,7 +20,7 @@ public record TransferId(String value) implements Comparable<TransferId> {
         return value;
     }
 
-    /** Makes names. Not thread-safe. */
+    /** Generates ids. Not thread-safe. */
     static final class Source {
         private static final int COUNTER_BITS = 16;
 
@@ -31,7 +31,7 @@ public record TransferId(String value) implements Comparable<TransferId> {
             this.random = random;
         }
 
-        /** A name greater than all before, also when the clock stands still or goes back. */
+        /** Returns an id greater than all previous ones, even if the clock stops or goes back. */
         TransferId next(long nowMillis) {
             last = Math.max(last + 1, nowMillis << COUNTER_BITS);
             HexFormat hex = HexFormat.of();

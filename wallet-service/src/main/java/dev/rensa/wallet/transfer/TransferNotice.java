@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event of a transfer, with the transfer's immutable fields.
  *
- * @param sequence its place among all steps, from 1
+ * @param sequence its sequence number, from 1
  */
 public record TransferNotice(
         long sequence,

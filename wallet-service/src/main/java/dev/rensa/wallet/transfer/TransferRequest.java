@@ -20,7 +20,7 @@ public record TransferRequest(
         String actor,
         @Nullable String approval) {
 
-    /** One that waited for nobody's approval. */
+    /** Creates a request that needed no approval. */
     public TransferRequest(
             BlockHash network,
             Account from,

@@ -4,17 +4,17 @@ import java.util.Locale;
 
 /** The state of a transfer. */
 public enum TransferState {
-    /** Accepted: the promise is durable. */
+    /** It is accepted and stored durably. */
     REQUESTED,
     /** It has a nonce. */
     RESERVED,
-    /** Its bytes are fixed and durable; from here on only these bytes ever leave the house. */
+    /** Its bytes are fixed and durable. Only these bytes are sent from now on. */
     SIGNED,
     /** At least one node took it. */
     SUBMITTED,
     /** It is in a canonical block. */
     MINED,
-    /** That block has as many confirmations as are asked for. */
+    /** Its block has the required number of confirmations. */
     FINAL,
     /** It can never be mined; nothing was paid. */
     FAILED,

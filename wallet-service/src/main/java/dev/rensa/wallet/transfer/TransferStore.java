@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TransferStore {
 
-    /** Followed blocks that are kept a network: what a node's own limit on reorganisations allows to be undone. */
+    /** Followed blocks kept per network. This equals a node's maximum reorganisation depth. */
     int MAX_FOLLOWED_BLOCKS = 10_000;
 
-    /** In place of a fork's height: the network was reset, and nothing that was followed before is on its chain. */
+    /** A fork height that means a network reset: no previously followed block is on the chain. */
     long CHAIN_RESET = -1;
 
     /** Whether an approval may become a transfer: it is approved, and became none yet. */
     boolean isApproved(String approval);
 
     /**
-     * Writes each transfer as its last step leaves it, every step with its line of audit, and notes in approvals which
-     * transfer they became; all or none. A transfer whose first step is its request is new.
+     * Atomically writes the last state of each transfer, an audit entry per step, and the links from approvals to
+     * transfers. A transfer whose first step is its request is new.
      *
      * @param transitions in the order in which they were taken
-     * @throws RequestTakenException if another one has the same idempotency key, or an approval is not to be had any more
+     * @throws RequestTakenException if another one has the same idempotency key, or an approval is no longer available
      */
     void record(ReplicaId replica, List<Transition> transitions);
 

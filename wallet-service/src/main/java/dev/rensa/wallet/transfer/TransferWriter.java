@@ -42,10 +42,10 @@ public final class TransferWriter implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
     private static final System.Logger LOG = System.getLogger(TransferWriter.class.getName());
 
-    /** Time between two looks for requests that other replicas accepted for lanes held here. */
+    /** Polling interval for requests that other replicas accepted for lanes held here. */
     private static final long SHARED_LOOK_MILLIS = 200;
 
-    /** Renewals a lease, so that a lost one or two do no harm. */
+    /** Renewals per lease period, so that one or two can be missed. */
     private static final int RENEWALS_A_LEASE = 5;
 
     private final TransferStore store;
@@ -69,7 +69,7 @@ public final class TransferWriter implements AutoCloseable {
     /** Owned by the writer thread; absent before the first command and after a failure of the storage. */
     private @Nullable Ledger ledger;
 
-    /** The name under which the last ledger was loaded; the next one is loaded under another. */
+    /** The replica id of the last loaded ledger. The next ledger gets a new id. */
     private @Nullable ReplicaId replica;
 
     private long tendedMillis;
@@ -146,8 +146,8 @@ public final class TransferWriter implements AutoCloseable {
     }
 
     /**
-     * Runs something on the writer thread that replaces what is in the store, and forgets what is in memory. However
-     * long it takes, the answer is waited for: it is never left open whether it was done.
+     * Replaces the stored data on the writer thread and discards the state in memory. Waits without a timeout, so that
+     * the outcome is always known.
      *
      * @throws IOException as the work does
      */
@@ -173,7 +173,7 @@ public final class TransferWriter implements AutoCloseable {
         return replica;
     }
 
-    /** Finishes the commit that is under way and stops; what is open goes on at the next start. */
+    /** Finishes the current commit and stops. Open transfers resume at the next start. */
     @Override
     public void close() {
         loop.close();
@@ -210,7 +210,7 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** What others on the same database ask of us: signs of life, and work that they accepted for our lanes. */
+    /** Renews the lease and loads the requests that other replicas accepted for lanes held here. */
     private void tend() {
         Ledger current = ledger;
         if (current == null || !lanes.isShared()) {
@@ -227,7 +227,7 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** Frees the lanes at once for others; if the database is away, the lease runs out. */
+    /** Releases the lanes immediately. If the database is unavailable, the lease expires instead. */
     private void leave() {
         ReplicaId left = replica;
         replica = null;
@@ -243,7 +243,7 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** Runs of requests for the same network share their commits; tasks keep their place between them. */
+    /** Consecutive requests for the same network share a commit. Tasks keep their order between them. */
     private void serve(List<WriterCommand> commands) {
         List<WriterCommand.Accept> run = new ArrayList<>();
         for (WriterCommand command : commands) {
@@ -281,7 +281,7 @@ public final class TransferWriter implements AutoCloseable {
         try {
             work.run();
         } catch (RequestTakenException e) {
-            // Nothing was written, but memory has it.
+            // Nothing was written, but the state in memory has changed.
             ledger = null;
             commands.forEach(command -> command.fail(e));
         } catch (RuntimeException | Error e) {
@@ -341,7 +341,7 @@ public final class TransferWriter implements AutoCloseable {
             try {
                 answers.put(accept.answer(), acceptOne(current, accept, requested, named));
             } catch (TransferRefusedException e) {
-                // Not before the commit: if that fails, it is judged again without the others, and may be accepted.
+                // Wait for the commit. If it fails, this request is checked again alone and may be accepted.
                 refusals.put(accept.answer(), e);
             }
         }

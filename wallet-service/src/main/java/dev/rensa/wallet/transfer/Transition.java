@@ -24,7 +24,7 @@ public record Transition(
     /** A client without a name. */
     public static final String CLIENT = "client";
 
-    /** A step by which no approval becomes a transfer: every one but the first of some. */
+    /** Creates a step without an approval. Only the first step of an approved transfer has one. */
     Transition(Transfer after, String actor, String cause, @Nullable Transaction superseded) {
         this(after, actor, cause, superseded, null);
     }

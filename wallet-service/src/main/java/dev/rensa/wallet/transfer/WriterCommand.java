@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** A command in the writer's queue. */
 sealed interface WriterCommand {
 
-    /** Answers that it was not done, or that it is not known whether it was. */
+    /** Reports that the command failed or that its outcome is unknown. */
     void fail(RuntimeException failure);
 
     /** A request; many of them share a commit. */
@@ -22,7 +22,7 @@ sealed interface WriterCommand {
         }
     }
 
-    /** Something that replaces what is in the store. */
+    /** Work that replaces the stored data. */
     record Exclusive<T>(Tracker.Work<T> work, CompletableFuture<T> answer) implements WriterCommand {
         void run() {
             try {

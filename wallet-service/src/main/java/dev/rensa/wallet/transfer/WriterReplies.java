@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 /** Waits for the writer's replies, with a timeout. */
 public final class WriterReplies {
 
-    /** Longer than any commit takes whose database answers at all. */
+    /** Longer than any commit on a responsive database. */
     public static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private WriterReplies() {}

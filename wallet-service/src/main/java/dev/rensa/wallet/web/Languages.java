@@ -13,14 +13,13 @@ final class Languages {
     private Languages() {}
 
     /**
-     * The language that the address names, else the one chosen before, else the first of the browser's that the page speaks,
-     * else English.
+     * Uses the language in the URL, then the saved choice, then the browser's first supported language, then English.
      */
     static Locale choose(@Nullable String named, @Nullable String kept, List<Locale> acceptable) {
         return find(named).or(() -> find(kept)).orElseGet(() -> first(acceptable));
     }
 
-    /** The language of that code, if the page speaks it. */
+    /** Returns the language with this code, if it is supported. */
     static Optional<Locale> find(@Nullable String code) {
         return SPOKEN.stream()
                 .filter(language -> language.getLanguage().equals(code))

@@ -12,7 +12,7 @@ import java.util.Map;
 /** An address as a QR code (ISO/IEC 18004) in SVG. */
 final class QrCode {
 
-    /** Modules of light around the code, as the standard asks for. */
+    /** Width of the quiet zone in modules, as the standard requires. */
     private static final int MARGIN = 4;
 
     private static final Map<EncodeHintType, Object> HINTS =
@@ -21,8 +21,8 @@ final class QrCode {
     private QrCode() {}
 
     /**
-     * Draws an address. In upper case, which means the same (BIP-173), it takes the code's shorter alphabet: a smaller code
-     * that is easier to scan.
+     * Draws an address in upper case, which is equivalent (BIP-173). This allows alphanumeric mode, so the code is
+     * smaller and easier to scan.
      */
     static String svg(String address) {
         BitMatrix modules = encode(address.toUpperCase(Locale.ROOT));

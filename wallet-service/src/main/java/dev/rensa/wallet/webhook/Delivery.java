@@ -24,9 +24,9 @@ public record Delivery(
     public static final String WAITING = "waiting";
     public static final String DEAD = "dead";
 
-    /** Most that wait of one webhook; what is beyond waits in the audit log. */
+    /** Maximum number of waiting deliveries per webhook. Further events wait in the audit log. */
     public static final int MAX_WAITING = 10_000;
 
-    /** Most that were given up of one webhook and are kept; the oldest are deleted. */
+    /** Maximum number of failed deliveries kept per webhook. The oldest are deleted. */
     public static final int MAX_DEAD = 10_000;
 }

@@ -34,7 +34,7 @@ public final class Dispatcher {
     /** Maximum number of webhooks that are served concurrently. */
     private static final int MAX_AT_ONCE = 16;
 
-    /** Failures in a row after which a receiver is left alone for a while. */
+    /** Consecutive failures after which deliveries to a receiver are paused. */
     private static final int MAX_FAILURES = 3;
 
     private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
@@ -77,7 +77,7 @@ public final class Dispatcher {
         this.clock = clock;
     }
 
-    /** Plans what is new, and sends what is due, each webhook by a thread of its own. Not thread-safe. */
+    /** Creates new deliveries and sends due ones, on one thread per webhook. Not thread-safe. */
     public void round() {
         try {
             for (Webhook webhook : store.list()) {
@@ -91,7 +91,7 @@ public final class Dispatcher {
         }
     }
 
-    /** Sends a message at once and once; returns how it went. */
+    /** Sends a message immediately, without retries, and returns the result. */
     public String test(Webhook webhook, byte[] body) {
         try {
             return sender.send(webhook, secret(webhook), "test-" + clock.millis(), body);
@@ -101,12 +101,12 @@ public final class Dispatcher {
         }
     }
 
-    /** Requests that were taken since the start. */
+    /** Successful requests since the start. */
     public long takenCount() {
         return taken.sum();
     }
 
-    /** Requests that were not. */
+    /** Failed requests since the start. */
     public long failedCount() {
         return failed.sum();
     }

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
  */
 public record Retries(List<Duration> waits) {
 
-    /** Most attempts that may be configured. */
+    /** Maximum number of attempts that may be configured. */
     public static final int MAX_WAITS = 30;
 
-    /** Longest rest that a receiver is given that takes nothing at all. */
+    /** Maximum pause for a receiver whose requests all fail. */
     private static final long LONGEST_REST_MILLIS = 300_000;
 
     private static final long FIRST_REST_MILLIS = 1000;
@@ -31,7 +31,7 @@ public record Retries(List<Duration> waits) {
                 : OptionalLong.of(nowMillis + waits.get(attempts - 1).toMillis());
     }
 
-    /** How long a receiver is left alone after so many failures in a row. */
+    /** Returns the pause after a number of consecutive failures. */
     static long rest(int failures) {
         return Math.min(LONGEST_REST_MILLIS, FIRST_REST_MILLIS << Math.min(failures, MAX_DOUBLINGS));
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A receiver of events about transfers and received payments.
  *
- * @param label for people, 1 to 100 characters
+ * @param label display name, 1 to 100 characters
  * @param types steps of these types; all if empty
  * @param wallet of this wallet alone
  * @param position number of the step up to which deliveries were made
@@ -27,7 +27,7 @@ public record Webhook(
         String createdBy,
         @Nullable Attempt last) {
 
-    /** Most webhooks: each is looked after several times a second. */
+    /** Maximum number of webhooks. Each is polled several times per second. */
     public static final int MAX_WEBHOOKS = 50;
 
     /** Highest port of a URL. */
@@ -40,7 +40,7 @@ public record Webhook(
         types = Set.copyOf(types);
     }
 
-    /** What it wants of the steps. */
+    /** Returns the event filter of this webhook. */
     TransferFeed.Filter filter() {
         return new TransferFeed.Filter(wallet, null, types);
     }

@@ -25,7 +25,7 @@ public final class WebhookSecret {
         this.key = key;
     }
 
-    /** A fresh one. */
+    /** Generates a secret. */
     public static WebhookSecret generate(SecureRandom random) {
         byte[] key = new byte[RANDOM_BYTES];
         random.nextBytes(key);

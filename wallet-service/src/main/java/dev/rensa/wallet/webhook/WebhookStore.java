@@ -23,12 +23,12 @@ public interface WebhookStore {
     Optional<String> sealedSecret(String id);
 
     /**
-     * Makes deliveries of steps and moves the webhook's position after them, in one step; nothing happens if another
-     * replica moved it meanwhile.
+     * Atomically creates deliveries and advances the webhook's position. Does nothing if another replica advanced it
+     * meanwhile.
      */
     void plan(Webhook webhook, List<Long> sequences, long position, long nowMillis);
 
-    /** How many wait. */
+    /** Returns the number of waiting deliveries. */
     int waiting(String webhook);
 
     /**
@@ -38,11 +38,12 @@ public interface WebhookStore {
     List<Delivery> claim(String webhook, long nowMillis, long untilMillis, int limit);
 
     /**
-     * Writes how attempts went and ends the turn, in one step. Whose turn is over only has deleted what was taken.
+     * Atomically records the attempts and ends the reservation. If the reservation has expired, it only deletes the
+     * successful deliveries.
      *
-     * @param untilMillis the end of the turn, by which it is known
-     * @param taken to be deleted
-     * @param others as they stand now, tried or not
+     * @param untilMillis the end of the reservation, which also identifies it
+     * @param taken successful deliveries, to be deleted
+     * @param others the current state of the other deliveries, attempted or not
      * @param last the last attempt
      */
     void settle(
@@ -60,6 +61,6 @@ public interface WebhookStore {
      */
     List<Delivery> list(String webhook, String state, long after, int limit);
 
-    /** Lets those that were given up be tried again; returns how many. */
+    /** Schedules failed deliveries for retry and returns their number. */
     int revive(String webhook, long nowMillis);
 }

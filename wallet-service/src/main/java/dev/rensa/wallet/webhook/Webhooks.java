@@ -69,7 +69,7 @@ public final class Webhooks {
         return store.remove(id);
     }
 
-    /** How many deliveries wait. */
+    /** Returns the number of waiting deliveries. */
     public int waiting(Webhook webhook) {
         return store.waiting(webhook.id());
     }
@@ -79,7 +79,7 @@ public final class Webhooks {
         return store.list(webhook.id(), state, after, limit);
     }
 
-    /** Lets those that were given up be tried again; returns how many. */
+    /** Schedules failed deliveries for retry and returns their number. */
     public int revive(Webhook webhook) {
         return store.revive(webhook.id(), clock.millis());
     }
