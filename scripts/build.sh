@@ -108,6 +108,7 @@ build_test() {
 build_test_tools() {
     [ -x /usr/sbin/dnsmasq ] || build_test_install "the tests that ask a DNS server" dnsmasq-base
     [ -n "${RENSA_CHROMIUM:-}" ] || [ -x /usr/bin/chromium ] || build_test_install "the tests that look at the pages" chromium
+    command -v wrk >/dev/null || build_test_install "the tests that measure single requests" wrk
     case " $* " in
         *" -DskipITs "*) ;;
         *) build_test_clients ;;

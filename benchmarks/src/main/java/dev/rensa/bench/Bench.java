@@ -4,11 +4,13 @@ import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;
 import dev.rensa.bench.explorer.ExplorerBench;
 import dev.rensa.bench.explorer.LiveBench;
+import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.start.StartBench;
 import dev.rensa.bench.store.ChainFiles;
 import dev.rensa.bench.store.StoreBench;
+import dev.rensa.bench.submission.SingleRequestBench;
 import dev.rensa.bench.submission.SubmissionBench;
 import dev.rensa.bench.sync.SyncBench;
 import dev.rensa.bench.wallet.WalletBench;
@@ -69,13 +71,24 @@ public final class Bench {
                 options.storeAccounts().forEach(stores::runAccounts);
             }
             case 'e' -> StartBench.run(report, run);
-            case 'f' -> SubmissionBench.run(report, run, options.submissions());
+            case 'f' -> {
+                singleRequests(report, run, options);
+                SubmissionBench.run(report, run, options.submissions());
+            }
             case 'g' -> ExplorerBench.run(report, run, options.transfers(), options.accounts(), options.seconds());
             case 'h' -> LiveBench.run(report, run, options.seconds());
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
+    }
+
+    private static void singleRequests(Report report, Path directory, Options options) {
+        if (!Wrk.isInstalled()) {
+            report.progress("single requests are skipped: " + Wrk.MISSING);
+            return;
+        }
+        new SingleRequestBench(report, directory, options.singleRequests()).measureNode();
     }
 
     private static void confirm(MeasuredNetwork network, Report report, Path directory, int seconds) {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param blockBytes (c) bytes of a full block
  * @param storeBlocks (d) lengths of chains
  * @param storeAccounts (d) numbers of accounts
- * @param submissions (f) transfers a way
+ * @param submissions (f) transfers in each form of a batch
+ * @param singleRequests (f) single requests of a round
  * @param walletTransfers (i) transfers of one account, a round
  * @param markdown file for the table; empty for none
  */
@@ -33,6 +34,7 @@ record Options(
         List<Integer> storeBlocks,
         List<Integer> storeAccounts,
         int submissions,
+        int singleRequests,
         int walletTransfers,
         String markdown) {
 
@@ -53,6 +55,7 @@ record Options(
             List.of(10_000, 100_000, 1_000_000),
             List.of(10_000, 100_000, 1_000_000),
             400_000,
+            64_000,
             30_000,
             "");
 
@@ -69,6 +72,7 @@ record Options(
             List.of(10_000),
             List.of(10_000),
             10_000,
+            1_000,
             500,
             "");
 
@@ -146,6 +150,7 @@ record Options(
                 storeBlocks,
                 storeAccounts,
                 submissions,
+                singleRequests,
                 walletTransfers,
                 newMarkdown);
     }
@@ -163,6 +168,7 @@ record Options(
                 blocks,
                 accountNumbers,
                 submissions,
+                singleRequests,
                 walletTransfers,
                 markdown);
     }

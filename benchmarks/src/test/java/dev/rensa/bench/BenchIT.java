@@ -1,7 +1,9 @@
 package dev.rensa.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rensa.bench.load.Wrk;
 import dev.rensa.network.process.RensaScript;
 import dev.rensa.network.process.RensaScript.Outcome;
 import java.io.IOException;
@@ -35,7 +37,11 @@ class BenchIT {
                 .anyMatch(line -> line.startsWith("| b | full sync from 1 peer |"))
                 .anyMatch(line -> line.startsWith("| b | snapshot join from 1 peer, 10,000 transfers |"))
                 .anyMatch(line -> line.startsWith("| c | rebuilt without asking, 3 nodes |"))
-                .anyMatch(line -> line.startsWith("| f | submission by packed binary |"))
+                .anyMatch(line -> line.startsWith("| f | submission by packed binary |"));
+        assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
+        assertThat(Files.readAllLines(table))
+                .as(outcome.output())
+                .anyMatch(line -> line.startsWith("| f | single requests, node, warm |"))
                 .anyMatch(line -> line.startsWith("| i | wallet accepts, one account, SQLite |"));
     }
 }

@@ -1,12 +1,17 @@
 package dev.rensa.bench.load;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,6 +21,8 @@ import java.util.stream.IntStream;
  * tells its number.
  */
 public final class SignedLoad {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<FundedAccount> senders;
     private final int batchSize;
@@ -75,5 +82,33 @@ public final class SignedLoad {
     /** The number of the transfer with which a sender of this load spends a nonce. */
     public long numberOf(int sender, long nonce) {
         return nonce * senders.size() + sender;
+    }
+
+    /** One transfer as the JSON of a request, with addresses of this prefix. */
+    public String json(int number, String prefix) {
+        return write(request(transfer(number), prefix));
+    }
+
+    private static TransactionRequest request(byte[] bytes, String prefix) {
+        Transaction transfer = Transaction.decode(bytes);
+        return new TransactionRequest(
+                null,
+                HexFormat.of().toHexDigits(transfer.networkId()),
+                new Address(prefix, transfer.sender()).toString(),
+                transfer.nonce(),
+                new Address(prefix, transfer.recipient()).toString(),
+                transfer.amount().mon(),
+                transfer.fee().mon(),
+                null,
+                null,
+                transfer.signature().toHex());
+    }
+
+    private static String write(TransactionRequest request) {
+        try {
+            return JSON.writeValueAsString(request);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("could not write a request as JSON", e);
+        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.rensa.bench.submission;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.bench.load.SignedLoad;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
@@ -9,13 +7,9 @@ import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.TestGenesis;
-import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.Transaction;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/** (f) Transfers a second that a node takes into its mempool, by the three ways in which they can come. */
+/** (f) Transfers a second that a node takes into its mempool, in both forms of a batch. */
 public final class SubmissionBench {
 
     private static final int SENDERS_A_CONNECTION = 8;
@@ -35,7 +29,6 @@ public final class SubmissionBench {
     private static final long HASHES_A_SECOND = 60_000;
 
     private static final int BLOCK_BYTES = 16 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A way of submitting: how many connections, how many transfers on each, and what sends one batch. */
     private record Way(String name, int connections, int batches, int batchSize, Sender sender) {}
@@ -49,10 +42,9 @@ public final class SubmissionBench {
 
     private SubmissionBench() {}
 
-    /** Measures with {@code transfers} a way; single requests with a tenth. */
+    /** Measures with {@code transfers} a way. */
     public static void run(Report report, Path directory, int transfers) {
         List<Way> ways = List.of(
-                new Way("single JSON requests", 32, Math.max(1, transfers / 320), 1, SubmissionBench::json),
                 new Way("JSON lines", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::lines),
                 new Way("packed binary", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::packed));
         int connections = ways.stream().mapToInt(Way::connections).sum();
@@ -125,45 +117,11 @@ public final class SubmissionBench {
         for (int batch = 0; batch < load.batches(); batch++) {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < load.batchSize(); i++) {
-                text.append(write(request(load.transfer(batch * load.batchSize() + i), prefix)))
+                text.append(load.json(batch * load.batchSize() + i, prefix))
                         .append('\n');
             }
             texts.add(text.toString());
         }
         return batch -> node.submitLines(texts.get(batch)).accepted();
-    }
-
-    private static ToIntFunction<Integer> json(NodeClient node, SignedLoad load, String prefix) {
-        List<TransactionRequest> requests = IntStream.range(0, load.total())
-                .mapToObj(number -> request(load.transfer(number), prefix))
-                .toList();
-        return batch -> {
-            // A refusal is an error of HTTP, and ends the measurement.
-            node.submit(requests.get(batch));
-            return 1;
-        };
-    }
-
-    private static TransactionRequest request(byte[] bytes, String prefix) {
-        Transaction transfer = Transaction.decode(bytes);
-        return new TransactionRequest(
-                null,
-                HexFormat.of().toHexDigits(transfer.networkId()),
-                new Address(prefix, transfer.sender()).toString(),
-                transfer.nonce(),
-                new Address(prefix, transfer.recipient()).toString(),
-                transfer.amount().mon(),
-                transfer.fee().mon(),
-                null,
-                null,
-                transfer.signature().toHex());
-    }
-
-    private static String write(TransactionRequest request) {
-        try {
-            return JSON.writeValueAsString(request);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not write a request as JSON", e);
-        }
     }
 }

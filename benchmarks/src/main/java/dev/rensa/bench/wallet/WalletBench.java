@@ -1,8 +1,11 @@
 package dev.rensa.bench.wallet;
 
 import dev.rensa.bench.database.BenchPostgres;
+import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.report.Rounds;
 import dev.rensa.network.client.RefusedException;
 import dev.rensa.network.client.WalletClient.WalletAccount;
 import dev.rensa.network.cluster.Await;
@@ -15,19 +18,18 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** (i) Transfers of one account that a wallet accepts a second: each is durable, with its nonce, when it is answered. */
 public final class WalletBench {
 
-    private static final int CONNECTIONS = 64;
+    private static final int ACCEPTED = 202;
     private static final long HASHES_A_SECOND = 20_000;
     private static final Duration BOUND = Duration.ofMinutes(5);
 
@@ -51,6 +53,10 @@ public final class WalletBench {
 
     /** Measures rounds of so many transfers, with either database and a network of its own. */
     public static void run(Report report, Path directory, int transfers) {
+        if (!Wrk.isInstalled()) {
+            report.progress("part i is skipped: " + Wrk.MISSING);
+            return;
+        }
         new WalletBench(report, transfers).measure("SQLite", directory.resolve("sqlite"), Map.of());
         try (BenchPostgres postgres = new BenchPostgres(directory)) {
             new WalletBench(report, transfers)
@@ -63,20 +69,20 @@ public final class WalletBench {
         settings.put("rensa.wallet.access.requests-per-second", "1000000");
         Map<String, String> nodeSettings = Map.of("rensa.mempool.max-per-sender", "1000000");
         try (LocalNetwork network = new LocalNetwork(directory, 1, genesis, nodeSettings);
-                LocalWallet wallet = new LocalWallet(network, "wallet", settings);
-                Payers payers = new Payers(wallet.url(), CONNECTIONS)) {
+                LocalWallet wallet = new LocalWallet(network, "wallet", settings)) {
             wallet.start();
             network.start(1);
             wallet.awaitReady();
             LocalNode node = network.nodes().getFirst();
             WalletAccount payer = wallet.client().create("payer");
             fund(network, node, payer.address());
-            payers.pay(order(payer, "warm", WARM_UP * transfers), BOUND);
+            URI url = wallet.url().resolve("/wallets/" + payer.wallet() + "/transfers");
+            Wrk.prepare(directory, order(url, "warm", WARM_UP * transfers)).replay();
             awaitPaid(node, (long) WARM_UP * transfers);
             List<Round> rounds = IntStream.range(0, ROUNDS)
-                    .mapToObj(number -> round(payers, payer, wallet, node, number))
+                    .mapToObj(number -> round(directory, url, wallet, node, number))
                     .toList();
-            report(database, rounds);
+            report(database, new Rounds<>(rounds));
         }
     }
 
@@ -90,56 +96,45 @@ public final class WalletBench {
      */
     private record Round(double accepted, double paid, double walletMicros, double nodeMicros) {}
 
-    private Round round(Payers payers, WalletAccount payer, LocalWallet wallet, LocalNode node, int number) {
+    private Round round(Path directory, URI url, LocalWallet wallet, LocalNode node, int number) {
+        Wrk wrk = Wrk.prepare(directory, order(url, "round-" + number, transfers));
         Duration walletBefore = wallet.cpuTime();
         Duration nodeBefore = node.cpuTime();
-        long began = System.nanoTime();
-        payers.pay(order(payer, "round-" + number, transfers), BOUND);
-        double acceptedSeconds = (System.nanoTime() - began) / 1e9;
+        Wrk.Replay replay = wrk.replay();
         awaitPaid(node, (WARM_UP + number + 1L) * transfers);
-        double paidSeconds = (System.nanoTime() - began) / 1e9;
         return new Round(
-                transfers / acceptedSeconds,
-                transfers / paidSeconds,
+                transfers / replay.seconds(),
+                transfers / replay.secondsSinceFirstRequest(),
                 micros(walletBefore, wallet.cpuTime()),
                 micros(nodeBefore, node.cpuTime()));
     }
 
-    private void report(String database, List<Round> rounds) {
+    private void report(String database, Rounds<Round> rounds) {
         String cpu = "%.0f µs of the wallet's CPU and %.0f µs of the node's a transfer until it is paid"
-                .formatted(median(rounds, Round::walletMicros), median(rounds, Round::nodeMicros));
+                .formatted(rounds.median(Round::walletMicros), rounds.median(Round::nodeMicros));
         report.add(Figure.of(
                 "i",
                 "wallet accepts, one account, " + database,
-                median(rounds, Round::accepted),
+                rounds.median(Round::accepted),
                 "transfers/s",
                 report.ceilingAround(),
                 "%d connections, each transfer with an Idempotency-Key; median of %s; %s"
-                        .formatted(CONNECTIONS, texts(rounds, Round::accepted), cpu)));
+                        .formatted(Wrk.CONNECTIONS, rounds.text(Round::accepted), cpu)));
         report.add(Figure.of(
                 "i",
                 "wallet pays, one account, " + database,
-                median(rounds, Round::paid),
+                rounds.median(Round::paid),
                 "transfers/s",
-                "until the last of a round is in a block, once each; median of " + texts(rounds, Round::paid)));
+                "until the last of a round is in a block, once each; median of " + rounds.text(Round::paid)));
     }
 
-    private static double median(List<Round> rounds, ToDoubleFunction<Round> value) {
-        return rounds.stream().mapToDouble(value).sorted().toArray()[rounds.size() / 2];
-    }
-
-    private static String texts(List<Round> rounds, ToDoubleFunction<Round> value) {
-        return rounds.stream()
-                .map(round -> "%,.0f".formatted(value.applyAsDouble(round)))
-                .collect(Collectors.joining(" / "));
-    }
-
-    private Payers.Order order(WalletAccount payer, String name, int count) {
-        return new Payers.Order(
-                "/wallets/" + payer.wallet() + "/transfers",
-                "{\"recipient\":\"%s\",\"amount\":1,\"fee\":0}".formatted(recipient),
-                name,
-                count);
+    /** Transfers whose idempotency keys are a name and a number. */
+    private Requests order(URI url, String name, int count) {
+        String json = "{\"recipient\":\"%s\",\"amount\":1,\"fee\":0}".formatted(recipient);
+        List<Requests.Post> posts = IntStream.range(0, count)
+                .mapToObj(number -> new Requests.Post(Map.of("Idempotency-Key", name + "-" + number), json))
+                .toList();
+        return new Requests(url, posts, ACCEPTED, "");
     }
 
     private double micros(Duration before, Duration after) {

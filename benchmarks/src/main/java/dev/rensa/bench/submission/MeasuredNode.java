@@ -1,0 +1,92 @@
+package dev.rensa.bench.submission;
+
+import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.SignedLoad;
+import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.TestGenesis;
+import dev.rensa.protocol.genesis.Genesis;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** One packaged node with funded senders. */
+final class MeasuredNode implements MeasuredProgram {
+
+    /** The miner's default limit per second. A block on request takes only some milliseconds. */
+    private static final long HASHES_A_BLOCK = 20_000;
+
+    private static final int BLOCK_BYTES = 16 << 20;
+    private static final int OK = 200;
+
+    private final List<FundedAccount> senders =
+            IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
+    private final Genesis genesis = TestGenesis.of("bench", HASHES_A_BLOCK, BLOCK_BYTES, senders);
+    private final LocalNetwork network;
+    private long countedHeight;
+    private long confirmed;
+
+    /** Does not start the node yet. */
+    MeasuredNode(Path directory, Map<String, String> settings) {
+        this.network = new LocalNetwork(directory, 1, genesis, settings);
+    }
+
+    LocalNode node() {
+        return network.nodes().getFirst();
+    }
+
+    SignedLoad sign(int batches, int batchSize) {
+        return SignedLoad.sign(genesis, senders, batches, batchSize);
+    }
+
+    @Override
+    public String name() {
+        return "node";
+    }
+
+    @Override
+    public Requests prepare(int transfers) {
+        SignedLoad load = sign(1, transfers);
+        List<Requests.Post> posts = IntStream.range(0, transfers)
+                .mapToObj(number -> new Requests.Post(Map.of(), load.json(number, genesis.addressPrefix())))
+                .toList();
+        // The start comes after the signing, so that the first round meets a node that has just become ready.
+        if (!node().isRunning()) {
+            network.start(1);
+        }
+        return new Requests(node().url().resolve("/transactions"), posts, OK, "");
+    }
+
+    @Override
+    public void mine() {
+        node().client().mine(1);
+    }
+
+    @Override
+    public long waiting() {
+        return node().client().status().mempoolTransactions();
+    }
+
+    @Override
+    public long confirmed() {
+        long height = node().client().status().height();
+        while (countedHeight < height) {
+            countedHeight++;
+            confirmed += node().client().block(Long.toString(countedHeight)).orElseThrow().transactionCount();
+        }
+        return confirmed;
+    }
+
+    @Override
+    public Duration cpuTime() {
+        return node().cpuTime();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.rensa.bench.submission;
+
+import dev.rensa.bench.load.Requests;
+import java.time.Duration;
+
+/** A program that accepts signed transfers as single requests and mines a block per second. */
+public interface MeasuredProgram extends AutoCloseable {
+
+    /** Far more than connections, so that a transfer rarely overtakes the previous one of its sender. */
+    int SENDERS = 1_000;
+
+    /** Its name in the report. */
+    String name();
+
+    /** Signs the next transfers. The program is ready for them afterwards. */
+    Requests prepare(int transfers);
+
+    /** Mines a block now. */
+    void mine();
+
+    /** Transfers in its mempool. */
+    long waiting();
+
+    /** How many of the prepared transfers are in blocks, those of earlier rounds included. May read blocks. */
+    long confirmed();
+
+    /** CPU time of its process since the start. */
+    Duration cpuTime();
+
+    @Override
+    void close();
+}
