@@ -22,7 +22,6 @@ import dev.rensa.service.node.NodeTroubleException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -233,25 +232,8 @@ final class StoryNetwork {
         }
 
         private TransactionView mined(Transaction transaction, Block block) {
-            return new TransactionView(
-                    transaction.id().toHex(),
-                    HexFormat.of().toHexDigits(transaction.networkId()),
-                    TestNetwork.address(transaction.sender()),
-                    transaction.nonce(),
-                    TestNetwork.address(transaction.recipient()),
-                    transaction.amount().mon(),
-                    transaction.fee().mon(),
-                    transaction.validUntil(),
-                    transaction.memo(),
-                    transaction.signature().toHex(),
-                    transaction.size(),
-                    "mined",
-                    block.hash().toHex(),
-                    block.height(),
-                    0,
-                    chain().height() - block.height() + 1,
-                    null,
-                    false);
+            long confirmations = chain().height() - block.height() + 1;
+            return TransactionView.ofMined(transaction, "rns", block.hash(), block.height(), 0, confirmations, false);
         }
     }
 }

@@ -78,11 +78,8 @@ class BlockViews {
             Transaction transaction = block.transactions().get(i);
             views.add(
                     canonical
-                            ? TransactionViews.mined(
-                                    transaction,
-                                    new TransactionViews.Place(
-                                            block.hash(), block.height(), i, confirmations, validators.isPresent()),
-                                    prefix)
+                            ? TransactionView.ofMined(transaction, prefix, 
+                                            block.hash(), block.height(), i, confirmations, validators.isPresent())
                             : TransactionViews.abandoned(transaction, prefix));
         }
         return views;

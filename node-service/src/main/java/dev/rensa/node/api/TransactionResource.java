@@ -70,15 +70,12 @@ public class TransactionResource implements TransactionApi {
     private Optional<TransactionView> mined(TransactionId id) {
         return chain.position(id)
                 .flatMap(position -> chain.block(position.block())
-                        .map(block -> TransactionViews.mined(
-                                block.transactions().get(position.index()),
-                                new TransactionViews.Place(
+                        .map(block -> TransactionView.ofMined(block.transactions().get(position.index()), prefix(), 
                                         position.block(),
                                         position.height(),
                                         position.index(),
                                         Math.max(1, chain.head().height() - position.height() + 1),
-                                        validators.isPresent()),
-                                prefix())));
+                                        validators.isPresent())));
     }
 
     private String prefix() {

@@ -1,6 +1,9 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,5 +34,20 @@ public record TransactionRequest(
     /** A request that carries the canonical bytes. */
     public static TransactionRequest ofRaw(String rawHex) {
         return new TransactionRequest(rawHex, null, null, null, null, null, null, null, null, null);
+    }
+
+    /** A request that carries the fields. An empty memo and a {@code validUntil} of 0 are left out. */
+    public static TransactionRequest of(Transaction transaction, String addressPrefix) {
+        return new TransactionRequest(
+                null,
+                HexFormat.of().toHexDigits(transaction.networkId()),
+                new Address(addressPrefix, transaction.sender()).toString(),
+                transaction.nonce(),
+                new Address(addressPrefix, transaction.recipient()).toString(),
+                transaction.amount().mon(),
+                transaction.fee().mon(),
+                transaction.validUntil() == 0 ? null : transaction.validUntil(),
+                transaction.memo().isEmpty() ? null : transaction.memo(),
+                transaction.signature().toHex());
     }
 }

@@ -3,6 +3,10 @@ package dev.rensa.protocol.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,4 +45,54 @@ public record TransactionView(
         @Nullable Integer index,
         long confirmations,
         @Nullable Long missingNonce,
-        @JsonProperty("final") boolean isFinal) {}
+        @JsonProperty("final") boolean isFinal) {
+
+    /** A transaction that no canonical block holds. */
+    public static TransactionView of(
+            Transaction transaction, String addressPrefix, String state, @Nullable Long missingNonce) {
+        return view(transaction, addressPrefix, state, null, null, null, 0, missingNonce, false);
+    }
+
+    /** A transaction in a canonical block. */
+    public static TransactionView ofMined(
+            Transaction transaction,
+            String addressPrefix,
+            BlockHash block,
+            long height,
+            int index,
+            long confirmations,
+            boolean isFinal) {
+        return view(transaction, addressPrefix, "mined", block.toHex(), height, index, confirmations, null, isFinal);
+    }
+
+    private static TransactionView view(
+            Transaction transaction,
+            String addressPrefix,
+            String state,
+            @Nullable String block,
+            @Nullable Long height,
+            @Nullable Integer index,
+            long confirmations,
+            @Nullable Long missingNonce,
+            boolean isFinal) {
+        return new TransactionView(
+                transaction.id().toHex(),
+                HexFormat.of().toHexDigits(transaction.networkId()),
+                new Address(addressPrefix, transaction.sender()).toString(),
+                transaction.nonce(),
+                new Address(addressPrefix, transaction.recipient()).toString(),
+                transaction.amount().mon(),
+                transaction.fee().mon(),
+                transaction.validUntil(),
+                transaction.memo(),
+                transaction.signature().toHex(),
+                transaction.size(),
+                state,
+                block,
+                height,
+                index,
+                confirmations,
+                missingNonce,
+                isFinal);
+    }
+}

@@ -67,8 +67,7 @@ public class FaucetResource {
                 request.address(), "address", service.network().addressPrefix());
         Amount amount = RequestReader.amount(request.amount(), request.coins());
         String name = RequestReader.idempotencyKey(key);
-        Requests.NewTransfer drip = new Requests.NewTransfer(
-                request.address(), request.amount(), request.coins(), null, null, null, null, null);
+        Requests.NewTransfer drip = Requests.NewTransfer.of(request.address(), request.amount(), request.coins());
         String client = caller.actor();
         boolean counted = !service.isRepeated(wallet, name);
         if (counted) {

@@ -55,7 +55,7 @@ final class PayoutReader {
 
         private static Line wrong(long textLine, String problem) {
             return new Line(
-                    new Requests.NewTransfer(null, null, null, null, null, null, null, null), textLine, problem);
+                    Requests.NewTransfer.of(null, null, null), textLine, problem);
         }
     }
 
@@ -128,17 +128,14 @@ final class PayoutReader {
         String recipient = row.cells().get("recipient");
         String coins = row.cells().get("coins");
         try {
-            Requests.NewTransfer transfer = new Requests.NewTransfer(
+            Requests.NewTransfer transfer = Requests.NewTransfer.of(
                     recipient == null ? null : AROUND.matcher(recipient).replaceAll(""),
                     mon(row, "amount"),
                     coins == null
                             ? null
                             : JsonNodeFactory.instance.textNode(WrittenNumber.read(coins, separator == ',')),
                     mon(row, "fee"),
-                    null,
-                    row.cells().get("memo"),
-                    null,
-                    null);
+                    row.cells().get("memo"));
             return new Line(transfer, row.line(), null);
         } catch (SheetException e) {
             return Line.wrong(row.line(), String.valueOf(e.getMessage()));

@@ -101,7 +101,21 @@ final class Requests {
             JsonNode validUntil,
 
             @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
-            JsonNode account) {}
+            JsonNode account) {
+
+        static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
+            return of(recipient, amount, coins, null, null);
+        }
+
+        static NewTransfer of(
+                @Nullable String recipient,
+                @Nullable JsonNode amount,
+                @Nullable JsonNode coins,
+                @Nullable JsonNode fee,
+                @Nullable String memo) {
+            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null);
+        }
+    }
 
     /**
      * Many transfers of one account, accepted as one.

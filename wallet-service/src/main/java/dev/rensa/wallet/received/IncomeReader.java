@@ -2,7 +2,6 @@ package dev.rensa.wallet.received;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
@@ -73,15 +72,7 @@ public final class IncomeReader {
             Transaction transaction = block.transactions().get(i);
             Account account = owners.get(transaction.recipient());
             if (account != null && brings(transaction)) {
-                received.add(ReceivedPayment.seen(
-                        network,
-                        Hash.of(transaction.id().toBytes()),
-                        ReceivedPayment.Kind.PAYMENT,
-                        account,
-                        transaction.sender(),
-                        transaction.amount(),
-                        transaction.memo(),
-                        place(block, i)));
+                received.add(ReceivedPayment.payment(network, account, transaction, place(block, i)));
             }
         }
     }
@@ -91,15 +82,7 @@ public final class IncomeReader {
         for (Transaction transaction : block.transactions()) {
             reward = reward.plus(transaction.fee());
         }
-        return ReceivedPayment.seen(
-                network,
-                Hash.of(block.hash().toBytes()),
-                ReceivedPayment.Kind.REWARD,
-                miner,
-                null,
-                reward,
-                "",
-                place(block, ReceivedPayment.REWARD_POSITION));
+        return ReceivedPayment.reward(network, miner, reward, place(block, ReceivedPayment.REWARD_POSITION));
     }
 
     private static ReceivedPayment.Place place(Block block, int position) {

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import java.util.Locale;
@@ -96,11 +97,16 @@ public record ReceivedPayment(
                 0);
     }
 
-    static String storable(String memo) {
-        return memo.replace('\u0000', '\uFFFD');
+    static ReceivedPayment payment(BlockHash network, Account account, Transaction paid, Place place) {
+        Hash id = Hash.of(paid.id().toBytes());
+        return seen(network, id, Kind.PAYMENT, account, paid.sender(), paid.amount(), paid.memo(), place);
     }
 
-    static ReceivedPayment seen(
+    static ReceivedPayment reward(BlockHash network, Account miner, Amount amount, Place place) {
+        return seen(network, Hash.of(place.block().toBytes()), Kind.REWARD, miner, null, amount, "", place);
+    }
+
+    private static ReceivedPayment seen(
             BlockHash network,
             Hash id,
             Kind kind,
@@ -118,7 +124,7 @@ public record ReceivedPayment(
                 account.key(),
                 sender,
                 amount,
-                storable(memo),
+                memo.replace('\u0000', '\uFFFD'),
                 place.height(),
                 place.position(),
                 place.block(),

@@ -33,13 +33,13 @@ public final class JdbcTransferFeed implements TransferFeed {
 
     private static final String SELECT =
             "SELECT seq, transfer_id, transfer_event.version, at, transfer_event.state, actor, cause, network,"
-                    + " wallet_id, account_index, sender, kind, recipient, amount, fee, valid_until, memo,"
-                    + " COALESCE(idempotency_key, former_key) AS named FROM transfer_event JOIN transfer ON transfer.id ="
-                    + " transfer_id";
+                    + " wallet_id, account_index, sender, kind, " + TransferRows.ORDER_COLUMNS
+                    + ", COALESCE(idempotency_key, former_key) AS named"
+                    + " FROM transfer_event JOIN transfer ON transfer.id = transfer_id";
 
     /** The immutable fields of the payment, and its state at the time of the event. */
-    private static final String SELECT_RECEIVED = "SELECT seq, at, received_event.network, id, kind, wallet_id,"
-            + " account_index, recipient, sender, amount, memo, received_event.height, received_event.position,"
+    private static final String SELECT_RECEIVED = "SELECT seq, at, received_event.network, "
+            + ReceivedRows.PAYMENT_COLUMNS + ", received_event.height, received_event.position,"
             + " received_event.block, received_event.block_at, received_event.state, received_event.version,"
             + " received_payment.chain"
             + " FROM received_event JOIN received_payment ON received_payment.network = received_event.network"

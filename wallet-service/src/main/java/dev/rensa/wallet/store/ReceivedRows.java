@@ -14,9 +14,11 @@ import java.sql.SQLException;
 /** Maps received payments to and from rows. */
 final class ReceivedRows {
 
+    /** The immutable columns that the table of events does not have. */
+    static final String PAYMENT_COLUMNS = "id, kind, wallet_id, account_index, recipient, sender, amount, memo";
+
     /** The immutable columns, followed by the mutable ones. */
-    static final String COLUMNS = "network, id, kind, wallet_id, account_index, recipient, sender, amount, memo,"
-            + " height, position, block, block_at, state, version";
+    static final String COLUMNS = "network, " + PAYMENT_COLUMNS + ", height, position, block, block_at, state, version";
 
     /** The same with the number of the chain. */
     static final String SELECTED = COLUMNS + ", chain";

@@ -21,8 +21,11 @@ import java.util.Map;
 /** Maps transfers to and from rows. */
 final class TransferRows {
 
-    static final String COLUMNS = "id, network, wallet_id, account_index, sender, kind, recipient, amount, fee,"
-            + " valid_until, memo, idempotency_key, request_hash, created_at, state, version, updated_at, nonce, raw,"
+    /** The columns that {@link #readOrder} reads. */
+    static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo";
+
+    static final String COLUMNS = "id, network, wallet_id, account_index, sender, kind, " + ORDER_COLUMNS
+            + ", idempotency_key, request_hash, created_at, state, version, updated_at, nonce, raw,"
             + " height, block, reason_code, reason, transaction_id";
 
     /** The same with the key that the request had, on whichever chain, and the number of that chain. */

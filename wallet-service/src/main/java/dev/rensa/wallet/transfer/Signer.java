@@ -26,15 +26,7 @@ public final class Signer {
         byte[] auxiliary = new byte[AUXILIARY_RANDOMNESS_BYTES];
         random.nextBytes(auxiliary);
         long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer needs a nonce before it is signed");
-        TransferBody body = TransferBody.of(
-                        Genesis.networkId(transfer.network()),
-                        transfer.sender(),
-                        nonce,
-                        order.recipient(),
-                        order.amount())
-                .withFee(order.fee())
-                .withValidUntil(order.validUntil())
-                .withMemo(order.memo());
+        TransferBody body = order.toBody(Genesis.networkId(transfer.network()), transfer.sender(), nonce);
         try (PrivateKey key = wallets.signingKey(transfer.wallet(), transfer.account(), transfer.sender())) {
             return body.sign(key, transfer.network(), auxiliary);
         }

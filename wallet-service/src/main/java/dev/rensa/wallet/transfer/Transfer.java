@@ -131,9 +131,7 @@ public record Transfer(
 
     /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */
     boolean isPaidBy(Transaction candidate) {
-        return candidate.recipient().equals(order.recipient())
-                && candidate.amount().equals(order.amount())
-                && candidate.memo().equals(order.memo());
+        return order.isPaidBy(candidate);
     }
 
     /** Whether it is being cancelled. */

@@ -246,7 +246,7 @@ class TransferStreamsTest {
                 0,
                 KEY,
                 "payment",
-                new Order(KEY, Amount.ofMon(1), Amount.ZERO, 0, ""),
+                Order.of(KEY, Amount.ofMon(1)),
                 null);
     }
 }

@@ -333,7 +333,7 @@ class BackupStoryTest {
     }
 
     private static Order order(long mon, long validUntil) {
-        return new Order(RECIPIENT, Amount.ofMon(mon), Amount.ZERO, validUntil, "memo");
+        return Order.of(RECIPIENT, Amount.ofMon(mon)).withValidUntil(validUntil).withMemo("memo");
     }
 
     /** A little of everything that a wallet keeps. */

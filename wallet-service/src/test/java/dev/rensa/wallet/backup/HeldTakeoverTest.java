@@ -54,7 +54,7 @@ class HeldTakeoverTest {
             chain.mine(5);
             former.round();
             former.vault().lock();
-            held = former.pay(payer, new Order(RECIPIENT, Amount.ofMon(11), Amount.ZERO, 0, "memo"), "key")
+            held = former.pay(payer, Order.of(RECIPIENT, Amount.ofMon(11)).withMemo("memo"), "key")
                     .join()
                     .transfer();
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> former.isIn(held, TransferState.RESERVED));

@@ -96,7 +96,7 @@ class ApprovedTransferTest {
                         new TransferRequest(
                                 chain.network(),
                                 faucet,
-                                new Order(RECIPIENT, Amount.ofMon(1), Amount.ZERO, 0, ""),
+                                Order.of(RECIPIENT, Amount.ofMon(1)),
                                 key,
                                 "00".repeat(32),
                                 "key:a",

@@ -163,8 +163,8 @@ class FormerChainTest {
 
     private Payouts.Accepted payOut(String key) {
         List<Order> orders = List.of(
-                new Order(RECIPIENT, Amount.ofMon(1), Amount.ZERO, 0, ""),
-                new Order(RECIPIENT, Amount.ofMon(2), Amount.ZERO, 0, ""));
+                Order.of(RECIPIENT, Amount.ofMon(1)),
+                Order.of(RECIPIENT, Amount.ofMon(2)));
         return WriterReplies.await(bench.payAll(faucet, orders, key));
     }
 

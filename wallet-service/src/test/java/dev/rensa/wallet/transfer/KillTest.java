@@ -90,7 +90,7 @@ class KillTest {
         TestDatabase database = database(directory);
         FakeChain chain = FakeChain.development();
         List<FakeNode> nodes = List.of(new FakeNode("a", chain));
-        List<Order> lines = Collections.nCopies(PAYMENTS, new Order(RECIPIENT, Amount.ofMon(MON), Amount.ZERO, 0, ""));
+        List<Order> lines = Collections.nCopies(PAYMENTS, Order.of(RECIPIENT, Amount.ofMon(MON)));
         try (WalletBench victim =
                 new WalletBench(database, directory, chain, nodes, store -> new DyingStore(store, 1, false))) {
             assertThat(victim.payAll(victim.faucet(), lines, "payday")

@@ -270,7 +270,7 @@ class LaneStoryTest {
         first.setDown(true);
         second.setDown(true);
         bench.round();
-        Transfer early = bench.pay(faucet, new Order(RECIPIENT, Amount.ofMon(5), Amount.ZERO, 1, ""), "early")
+        Transfer early = bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(5)).withValidUntil(1), "early")
                 .join()
                 .transfer();
         Transfer later = bench.pay(faucet, RECIPIENT, 7, "later").join().transfer();

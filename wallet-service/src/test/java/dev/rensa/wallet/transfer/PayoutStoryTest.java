@@ -73,7 +73,7 @@ class PayoutStoryTest {
 
     private static List<Order> lines(int count) {
         return IntStream.range(0, count)
-                .mapToObj(line -> new Order(RECIPIENT, Amount.ofMon(1), Amount.ZERO, 0, "line " + line))
+                .mapToObj(line -> Order.of(RECIPIENT, Amount.ofMon(1)).withMemo("line " + line))
                 .toList();
     }
 }

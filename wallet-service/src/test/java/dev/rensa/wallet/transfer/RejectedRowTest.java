@@ -40,7 +40,7 @@ class RejectedRowTest {
             suspension.suspend();
             for (int i = 0; i < 40; i++) {
                 String memo = i == 20 ? "\0" : "memo";
-                answers.add(bench.pay(faucet, new Order(RECIPIENT, Amount.ofMon(1), Amount.ZERO, 0, memo), "key-" + i));
+                answers.add(bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(1)).withMemo(memo), "key-" + i));
             }
             suspension.resume();
 
@@ -63,11 +63,11 @@ class RejectedRowTest {
             var _ = bench.engine().writer().with(chain.network(), ledger -> free.join());
 
             CompletableFuture<Acceptance> unfit =
-                    bench.pay(payer, new Order(RECIPIENT, Amount.ofMon(100), Amount.ZERO, 0, "\0"), "unfit");
+                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(100)).withMemo("\0"), "unfit");
             CompletableFuture<Acceptance> good =
-                    bench.pay(payer, new Order(RECIPIENT, Amount.ofMon(60), Amount.ZERO, 0, "good"), "good");
+                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(60)).withMemo("good"), "good");
             CompletableFuture<Acceptance> tooMuch =
-                    bench.pay(payer, new Order(RECIPIENT, Amount.ofMon(50), Amount.ZERO, 0, "more"), "more");
+                    bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(50)).withMemo("more"), "more");
             free.complete(null);
 
             assertThatThrownBy(unfit::join).cause().isInstanceOf(RejectedRowException.class);
