@@ -7,7 +7,6 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
-import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Order;
 import java.time.Clock;
@@ -62,8 +61,7 @@ public final class ApprovalRequests {
         if (!policy.wantsApproval(order.cost().mon())) {
             return Optional.empty();
         }
-        rules.requireAllowed(
-                policy, new Spending(order.recipient(), order.cost().mon()));
+        rules.requireAllowed(policy, TransferService.spending(order));
         Approval approval = new Approval(
                 UUID.randomUUID().toString(),
                 network.toHex(),

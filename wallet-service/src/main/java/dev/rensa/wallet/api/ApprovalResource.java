@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.transfer.Acceptance;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -105,7 +106,8 @@ public class ApprovalResource {
     @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
     @APIResponse(
             responseCode = "422",
-            description = "insufficient-funds, recipient-not-allowed, transfer-limit, day-limit")
+            description = "insufficient-funds, "
+                    + PolicyRefusalException.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     public PolicyViews.ApprovalView approve(
             @PathParam("approvalId") String approvalId,

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Payouts;
@@ -72,8 +73,8 @@ public class PayoutResource {
             content = @Content(schema = @Schema(implementation = Views.PayoutView.class)))
     @APIResponse(
             responseCode = "422",
-            description = "invalid-lines, insufficient-funds, idempotency-key-reused, recipient-not-allowed,"
-                    + " transfer-limit, day-limit, approval-needed")
+            description = "invalid-lines, insufficient-funds, idempotency-key-reused, "
+                    + PolicyRefusalException.LIMIT_CODES + ", approval-needed")
     @APIResponse(responseCode = "409", description = "watch-only")
     @APIResponse(responseCode = "423", description = "locked")
     public Response create(

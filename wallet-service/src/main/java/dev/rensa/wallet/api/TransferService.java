@@ -302,14 +302,14 @@ public final class TransferService {
         }
         Optional<String> counted = rules.passRaise(
                 wallet.id().value(),
-                new Spending(transfer.order().recipient(), amount + fee.mon()),
+                spending(transfer.order().withFee(fee)),
                 Math.max(0, fee.mon() - transfer.highestFee()),
                 SpendingRules.name("raise", transfer.id().value(), fee.toString()));
         return promised(counted, () -> WriterReplies.await(changes.raiseFee(transfer, fee, view, actor)));
     }
 
-    private static Spending spending(Order order) {
-        return new Spending(order.recipient(), order.cost().mon());
+    static Spending spending(Order order) {
+        return new Spending(order.recipient(), order.amount(), order.fee());
     }
 
     /** Skips the policy check, because cancelling ends a payment and costs only a fee that is 10% higher. */

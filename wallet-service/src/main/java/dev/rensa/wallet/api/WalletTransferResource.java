@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -71,8 +72,8 @@ public class WalletTransferResource {
     @APIResponse(responseCode = "400", description = "invalid-address, amount-not-positive, amount-out-of-range, …")
     @APIResponse(
             responseCode = "422",
-            description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, recipient-not-allowed,"
-                    + " transfer-limit, day-limit")
+            description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, "
+                    + PolicyRefusalException.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
     public Response create(

@@ -28,6 +28,22 @@ public record Policy(
         recipients = Set.copyOf(recipients);
     }
 
+    public Policy withMaxTransfer(long mon) {
+        return new Policy(mon, maxDay, approvalAbove, recipients);
+    }
+
+    public Policy withMaxDay(long mon) {
+        return new Policy(maxTransfer, mon, approvalAbove, recipients);
+    }
+
+    public Policy withApprovalAbove(long mon) {
+        return new Policy(maxTransfer, maxDay, mon, recipients);
+    }
+
+    public Policy withRecipients(Set<PublicKey> allowed) {
+        return new Policy(maxTransfer, maxDay, approvalAbove, allowed);
+    }
+
     /** Whether that sum waits for approval. */
     public boolean wantsApproval(long cost) {
         return approvalAbove != null && cost > approvalAbove;

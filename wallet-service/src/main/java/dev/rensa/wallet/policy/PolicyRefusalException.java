@@ -20,6 +20,9 @@ public final class PolicyRefusalException extends RuntimeException {
     /** An earlier request for the same payment is not answered yet. */
     public static final String BUSY = "busy";
 
+    /** The codes that can refuse any payment, even an approved one, as the API description lists them. */
+    public static final String LIMIT_CODES = RECIPIENT_NOT_ALLOWED + ", " + TRANSFER_LIMIT + ", " + DAY_LIMIT;
+
     @Serial
     private static final long serialVersionUID = 1L;
 

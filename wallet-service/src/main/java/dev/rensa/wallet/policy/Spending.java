@@ -1,10 +1,13 @@
 package dev.rensa.wallet.policy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
 
-/**
- * A payment as a policy sees it.
- *
- * @param cost amount and fee, in mon
- */
-public record Spending(PublicKey recipient, long cost) {}
+/** A payment as a policy sees it. */
+public record Spending(PublicKey recipient, Amount amount, Amount fee) {
+
+    /** Amount plus fee, in mon. */
+    public long cost() {
+        return amount.plus(fee).mon();
+    }
+}

@@ -117,7 +117,7 @@ public final class JdbcPolicyStore implements PolicyStore {
     private static Policy joined(Policy first, Policy second) {
         Set<PublicKey> recipients = new HashSet<>(first.recipients());
         recipients.addAll(second.recipients());
-        return new Policy(first.maxTransfer(), first.maxDay(), first.approvalAbove(), recipients);
+        return first.withRecipients(recipients);
     }
 
     private static Optional<Long> counted(Connection connection, String name) throws SQLException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -17,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class RememberedPoliciesTest {
 
-    private static final Policy STRICT = new Policy(1L, null, null, Set.of());
-    private static final Policy LAX = new Policy(1000L, null, null, Set.of());
+    private static final Policy STRICT = Policy.NONE.withMaxTransfer(1L);
+    private static final Policy LAX = Policy.NONE.withMaxTransfer(1000L);
 
     private final Disk disk = new Disk();
     private final RememberedPolicies policies = new RememberedPolicies(disk, Runnable::run);

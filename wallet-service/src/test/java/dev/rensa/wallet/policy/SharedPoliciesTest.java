@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedPoliciesTest {
 
-    private static final Policy STRICT = new Policy(1L, null, null, Set.of());
+    private static final Policy STRICT = Policy.NONE.withMaxTransfer(1L);
 
     private final Queries queries = new Queries();
     private final SharedPolicies policies = new SharedPolicies(queries);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class SpendingRulesTest {
     private static final WalletId ID = new WalletId("till");
     private static final Wallet TILL = new Wallet(ID, "till", 0, true, List.of(new Account(ID, 0, KEY, 0, null)));
 
-    private static final Policy POLICY = new Policy(null, 100L, null, Set.of());
+    private static final Policy POLICY = Policy.NONE.withMaxDay(100L);
 
     @TempDir
     Path directory;
@@ -68,6 +68,6 @@ class SpendingRulesTest {
     }
 
     private static Spending payment(long mon) {
-        return new Spending(KEY, mon);
+        return new Spending(KEY, Amount.ofMon(mon), Amount.ZERO);
     }
 }

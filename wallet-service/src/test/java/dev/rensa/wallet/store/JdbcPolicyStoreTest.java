@@ -53,8 +53,8 @@ class JdbcPolicyStoreTest {
     void shouldKeepAPolicyAndReplaceIt() {
         assertThat(store.find("till")).isEmpty();
 
-        store.save("till", new Policy(1L, 2L, 3L, Set.of(KEY)));
-        assertThat(store.find("till")).contains(new Policy(1L, 2L, 3L, Set.of(KEY)));
+        store.save("till", Policy.NONE.withMaxTransfer(1L).withMaxDay(2L).withApprovalAbove(3L).withRecipients(Set.of(KEY)));
+        assertThat(store.find("till")).contains(Policy.NONE.withMaxTransfer(1L).withMaxDay(2L).withApprovalAbove(3L).withRecipients(Set.of(KEY)));
 
         store.save("till", Policy.NONE);
         assertThat(store.find("till")).contains(Policy.NONE);
@@ -62,7 +62,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldNeverLetManyAtOnceTakeMoreThanTheDayHolds() throws Exception {
-        store.save("till", new Policy(null, 100L, null, Set.of()));
+        store.save("till", Policy.NONE.withMaxDay(100L));
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Counted>> answers = IntStream.range(0, 40)
@@ -79,8 +79,8 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldNeverShowTheLimitsOfOnePolicyWithTheRecipientsOfAnother() throws Exception {
-        Policy few = new Policy(null, null, null, Set.of(KEY));
-        Policy little = new Policy(1L, null, null, Set.of());
+        Policy few = Policy.NONE.withRecipients(Set.of(KEY));
+        Policy little = Policy.NONE.withMaxTransfer(1L);
         store.save("till", few);
         AtomicBoolean done = new AtomicBoolean();
 
@@ -100,7 +100,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldForgetWhatWasReleasedAndWhatIsADayOld() {
-        store.save("till", new Policy(null, 100L, null, Set.of()));
+        store.save("till", Policy.NONE.withMaxDay(100L));
         assertThat(store.count("first", "till", 100, 100, 1000, 0)).isEqualTo(Counted.YES);
         assertThat(store.count("second", "till", 1, 100, 1001, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
 
@@ -115,7 +115,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldCountWhatIsAskedForAgainOnceWhileAnyOfTheCallsMayStillPromiseIt() {
-        store.save("till", new Policy(null, 100L, null, Set.of()));
+        store.save("till", Policy.NONE.withMaxDay(100L));
         assertThat(store.count("name", "till", 60, 100, 1000, 0)).isEqualTo(Counted.YES);
 
         assertThat(other.count("name", "till", 60, 100, 1001, 0)).isEqualTo(Counted.YES);
@@ -129,7 +129,7 @@ class JdbcPolicyStoreTest {
 
     @Test
     void shouldCountTheLargestSumOfAName() {
-        store.save("till", new Policy(null, 100L, null, Set.of()));
+        store.save("till", Policy.NONE.withMaxDay(100L));
         store.count("name", "till", 60, 100, 1000, 0);
 
         assertThat(store.count("name", "till", 101, 100, 1001, 0)).isEqualTo(Counted.SMALLER_BEFORE);

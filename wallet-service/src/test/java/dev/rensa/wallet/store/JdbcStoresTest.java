@@ -27,7 +27,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -135,7 +134,7 @@ class JdbcStoresTest {
 
     @Test
     void shouldPutOneRequestAsideOnceAndNoMoreThanTheLimit() throws Exception {
-        new JdbcPolicyStore(here).save("till", new Policy(null, null, 0L, Set.of()));
+        new JdbcPolicyStore(here).save("till", Policy.NONE.withApprovalAbove(0L));
         ApprovalStore first = new JdbcApprovalStore(here);
         ApprovalStore second = new JdbcApprovalStore(there);
         assertThat(atOnce(() -> first.add(approval("x", "same"), 0), () -> second.add(approval("y", "same"), 0)))

@@ -13,7 +13,6 @@ import dev.rensa.wallet.policy.RememberedPolicies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Policies in memory beside a database of their own, where an order and its line in the log are written together. */
 class RememberedPoliciesStoreTest {
 
-    private static final Policy FORMER = new Policy(1000L, null, null, Set.of());
-    private static final Policy STRICT = new Policy(1L, null, null, Set.of());
+    private static final Policy FORMER = Policy.NONE.withMaxTransfer(1000L);
+    private static final Policy STRICT = Policy.NONE.withMaxTransfer(1L);
 
     @TempDir
     private Path directory;
