@@ -1,8 +1,9 @@
 package dev.rensa.node.simulation;
 
 import dev.rensa.node.peer.Message;
+import java.util.Locale;
 
-/** Messages in few words, for the trace. */
+/** Messages in few words, for the trace. A message without a case of its own appears by name. */
 final class Words {
 
     private Words() {}
@@ -39,9 +40,7 @@ final class Words {
             case Message.StateChunk answer -> "state " + answer.buckets().size() + " from " + answer.first();
             case Message.Consensus consensus -> dev.rensa.node.quorum.MessageWords.of(consensus);
             case Message.Peers told -> "peers " + told.addresses().size();
-            case Message.Ping _ -> "ping";
-            case Message.Pong _ -> "pong";
-            case Message.Goodbye _ -> "goodbye";
+            default -> message.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         };
     }
 
