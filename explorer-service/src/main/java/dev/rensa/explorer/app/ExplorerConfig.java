@@ -28,7 +28,7 @@ public interface ExplorerConfig {
 
     Postgresql postgresql();
 
-    /** The database that several explorers may share; without it the index lies in one SQLite file in the data folder. */
+    /** A database that several explorers can share. Without it, the index is an SQLite file in the data directory. */
     interface Postgresql {
 
         /** Whether it is used. */

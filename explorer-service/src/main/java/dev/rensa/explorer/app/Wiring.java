@@ -89,12 +89,12 @@ class Wiring {
     /** A bean, so that it is held for as long as the service runs. */
     @Produces
     @Singleton
-    DataFolder folder(ExplorerConfig config) {
-        return new DataFolder(config.dataDir());
+    DataDirectory dataDirectory(ExplorerConfig config) {
+        return new DataDirectory(config.dataDir());
     }
 
-    void giveBack(@Disposes DataFolder folder) {
-        folder.close();
+    void giveBack(@Disposes DataDirectory dataDirectory) {
+        dataDirectory.close();
     }
 
     /** The tables are created before the first query. */
@@ -102,7 +102,7 @@ class Wiring {
     @Singleton
     Database database(
             ExplorerConfig config,
-            DataFolder folder,
+            DataDirectory dataDirectory,
             AgroalDataSource sqlite,
             Flyway sqliteSchema,
             @DataSource(POSTGRESQL) Instance<AgroalDataSource> postgresql,
@@ -113,11 +113,11 @@ class Wiring {
             PatientMigration.run(postgresqlSchema.get(), postgresql.get(), schema -> Schema.migrate(schema, remedy));
             return new Database(postgresql.get());
         }
-        folder.take();
+        dataDirectory.take();
         Schema.migrate(
                 sqliteSchema,
-                "delete explorer.db, explorer.db-wal and explorer.db-shm in " + folder
-                        + ", or name another folder with rensa.explorer.data-dir");
+                "delete explorer.db, explorer.db-wal and explorer.db-shm in " + dataDirectory
+                        + ", or name another directory with rensa.explorer.data-dir");
         return new Database(sqlite);
     }
 

@@ -1,21 +1,17 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.database.LockFile;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The wallet's directory on disk. */
 final class DataDirectory {
@@ -24,14 +20,12 @@ final class DataDirectory {
     private static final System.Logger LOG = System.getLogger(DataDirectory.class.getName());
 
     private final Path directory;
-
-    /** This reference keeps the lock until the process ends. */
-    @SuppressWarnings("unused")
-    private @Nullable FileLock held;
+    private final LockFile lockFile;
 
     /** Creates the directory if it is missing, accessible only to its owner. */
     DataDirectory(Path directory) {
         this.directory = directory.toAbsolutePath();
+        this.lockFile = new LockFile(this.directory.resolve("wallet.lock"));
         try {
             if (!Files.isDirectory(this.directory)) {
                 Path parent = this.directory.getParent();
@@ -60,18 +54,11 @@ final class DataDirectory {
      * transfers.
      */
     void lock() {
-        Path file = directory.resolve("wallet.lock");
         try {
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock taken = channel.tryLock();
-            if (taken == null) {
-                channel.close();
+            if (!lockFile.tryLock()) {
                 throw new IllegalStateException("another wallet uses the data directory " + directory
                         + ": stop it, or let both use PostgreSQL (rensa.wallet.postgresql.enabled)");
             }
-            held = taken;
-        } catch (OverlappingFileLockException e) {
-            LOG.log(System.Logger.Level.DEBUG, "this process has already locked {0}", file);
         } catch (IOException e) {
             throw new UncheckedIOException("the data directory " + directory + " cannot be locked", e);
         }

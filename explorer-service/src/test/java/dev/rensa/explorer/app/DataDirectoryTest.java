@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DataFolderTest {
+class DataDirectoryTest {
 
     @TempDir
     private Path parent;
@@ -19,13 +19,13 @@ class DataFolderTest {
     @Test
     void shouldKeepOthersOutUntilItIsGivenBack() throws IOException {
         Path path = parent.resolve("made").resolve("data");
-        try (DataFolder folder = new DataFolder(path)) {
-            folder.take();
+        try (DataDirectory directory = new DataDirectory(path)) {
+            directory.take();
             assertThat(isFree(path)).isFalse();
         }
 
         assertThat(isFree(path)).isTrue();
-        try (DataFolder next = new DataFolder(path)) {
+        try (DataDirectory next = new DataDirectory(path)) {
             next.take();
             assertThat(isFree(path)).isFalse();
         }
