@@ -195,7 +195,7 @@ public interface QuorumTexts {
     @Message("A receipt proves that a payment is final. This page checks it in your browser and sends it to nobody.")
     String verifyHelp();
 
-    @Message("The check is done by a script, which this browser does not run.")
+    @Message("Enable JavaScript to check a receipt.")
     String verifyNeedsScript();
 
     @Message("Receipt")
@@ -222,7 +222,7 @@ public interface QuorumTexts {
     @Message("This is not a receipt as nodes write it. The file was changed or formatted, or it is another file.")
     String invalidForm();
 
-    @Message("It is of another network than the genesis document.")
+    @Message("The receipt and the genesis document belong to different networks.")
     String invalidNetwork();
 
     @Message("Blocks of this network are mined and never final, so it has no receipts.")
@@ -249,6 +249,6 @@ public interface QuorumTexts {
     @Message("The genesis document cannot be read. Choose the file that the nodes of the network were started with.")
     String undecidedGenesis();
 
-    @Message("This explorer does not give its network's genesis at present. Try again, or choose a genesis document.")
+    @Message("Could not load the genesis document from this explorer. Try again, or choose a genesis document.")
     String undecidedUnreachable();
 }

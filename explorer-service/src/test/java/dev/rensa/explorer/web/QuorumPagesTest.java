@@ -75,7 +75,7 @@ class QuorumPagesTest {
         }
         assertThat(words("/", "en")).contains("4 nodes agree; blocks are final", "Final after", "validator");
         assertThat(words("/", "ja")).contains("4 台のノードが一致し、ブロックは確定しています");
-        assertThat(words("/verify", "en")).contains("which this browser does not run");
+        assertThat(words("/verify", "en")).contains("Enable JavaScript");
         given().redirects()
                 .follow(false)
                 .get("/miners")
