@@ -16,10 +16,6 @@ final class Attendance {
         heard.merge(validator, slot, Math::max);
     }
 
-    long slotOf(PublicKey validator) {
-        return heard.getOrDefault(validator, 0L);
-    }
-
     /**
      * Whether all others have led a slot since this validator was last active. A validator that was never active gets
      * one turn.
