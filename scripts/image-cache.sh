@@ -1,31 +1,89 @@
-# Images that start with an AOT cache: what the JVM did at a first start, loading and linking classes, stands in a file (JEP 483, JEP 514).
-# A cache holds for exactly the JVM, the flags and the files that it was recorded with, so it is recorded inside of the image that will
-# use it.
+# Adds an AOT cache to images: loaded and linked classes (JEP 483) and method profiles (JEP 515).
+# A cache is valid only for the JVM, flags and files that it was recorded with, so it is recorded inside its image.
 
-IMAGE_CACHE_START_SECONDS=120
+IMAGE_CACHE_START_SECONDS=300
 # The cache is written when the recorded process ends.
-IMAGE_CACHE_END_SECONDS=180
+IMAGE_CACHE_END_SECONDS=300
 
-# Puts a layer with a cache on the image of a service, under the same name.
+# Runs a small network of the three images under load. Then each named service gets a layer with its cache.
 image_cache_add() {
-    local service=$1 image work=$home/image-cache/$1
-    image=rensa/$service:$(images_tag)
+    local service work=$home/image-cache prefix=rensa-recording-$$ recorded=" $* "
     rm -rf "$work"
-    mkdir -p "$work/recorded"
-    # The image's user writes there, whom this machine does not know.
-    chmod 777 "$work/recorded"
-    image_cache_arguments "$service" -XX:AOTCacheOutput=/recorded/app.aot >"$work/recorded/app.args"
-    image_cache_record "$service" "$image" "$work/recorded"
-    cp "$work/recorded/app.aot" "$work/app.aot"
-    image_cache_arguments "$service" -XX:AOTCache=app.aot >"$work/app.args"
-    printf 'FROM %s\nCOPY app.args app.aot /home/jboss/\nENTRYPOINT ["java", "@app.args"]\n' "$image" >"$work/Dockerfile"
-    "$container_program" build --quiet --pull=false --tag "$image" "$work" >/dev/null \
-        || fail "The cache could not be added to $image. The reason is above."
+    (
+        trap '"$container_program" rm --force "$prefix"-{load,explorer,wallet,node} >/dev/null 2>&1 || true
+            "$container_program" rm --force "$prefix-peer" >/dev/null 2>&1 || true' EXIT
+        trap 'exit 130' INT TERM
+        image_cache_train
+        for service in "$@"; do
+            "$container_program" stop --time "$IMAGE_CACHE_END_SECONDS" "$prefix-$service" >/dev/null 2>&1 &
+        done
+        wait
+        for service in "$@"; do
+            [ -s "$work/$service/app.aot" ] || image_cache_give_up "$service" "wrote no cache"
+        done
+    )
+    for service in "$@"; do
+        image_cache_arguments "$service" -XX:AOTCache=app.aot >"$work/$service/app.args"
+        printf 'FROM rensa/%s:%s\nCOPY app.args app.aot /home/jboss/\nENTRYPOINT ["java", "@app.args"]\n' \
+            "$service" "$(images_tag)" >"$work/$service/Dockerfile"
+        "$container_program" build --quiet --pull=false --tag "rensa/$service:$(images_tag)" "$work/$service" >/dev/null \
+            || fail "The cache could not be added to the image of the $service. The reason is above."
+    done
     rm -rf "$work"
 }
 
-# What java is started with. A cache holds linked classes of the JVM's own loader alone, so all jars stand on its class path; what
-# was transformed comes before what it was made from.
+# The containers share one loopback interface and have no other network.
+image_cache_train() {
+    local network=--network=container:$prefix-peer url=http://127.0.0.1
+    local node="-Drensa.data-dir=/tmp/data -Drensa.mining.mode=manual -Drensa.peer.host=127.0.0.1"
+    say "Recording AOT caches under load …"
+    image_cache_start peer node --network=none \
+        "$node -Dquarkus.http.port=8081 -Dquarkus.management.port=9001 -Drensa.peer.port=7401"
+    image_cache_start node node "$network" "$node -Drensa.discovery.static=127.0.0.1:7401"
+    image_cache_start wallet wallet "$network" "-Drensa.wallet.data-dir=/tmp/data -Drensa.wallet.nodes=$url:8080"
+    image_cache_start explorer explorer "$network" \
+        "-Drensa.explorer.data-dir=/tmp/data -Drensa.explorer.nodes=$url:8080,$url:8081"
+    image_cache_await peer 9001
+    image_cache_await node 9000
+    image_cache_await wallet 9010
+    image_cache_await explorer 9020
+    mkdir -p "$work/load"
+    cp -R "$root/network-tests/target/classes" "$root/network-tests/target/lib" "$work/load"
+    chmod -R a+rX "$work/load"
+    "$container_program" run --name "$prefix-load" --pull=never "$network" --volume "$work/load:/load:ro,z" \
+        --entrypoint java "rensa/node:$(images_tag)" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+        -cp '/load/classes:/load/lib/*' dev.rensa.network.training.TrainingLoad "$url":{8080,8081,8090,8070} \
+        || fail "The load for the AOT caches failed. The reason is above."
+}
+
+# Takes the container's name, its service, its network option and its settings.
+image_cache_start() {
+    local mode=-XX:TieredStopAtLevel=1
+    case $recorded in *" $1 "*) mode=-XX:AOTCacheOutput=/recorded/app.aot ;; esac
+    mkdir -p "$work/$1"
+    # The image's user writes there. This machine does not know that user.
+    chmod 777 "$work/$1"
+    image_cache_arguments "$2" "$mode $4" >"$work/$1/app.args"
+    chmod a+r "$work/$1/app.args"
+    # Native libraries are unpacked to /tmp and loaded there, which Docker forbids without exec.
+    "$container_program" run --detach --name "$prefix-$1" --pull=never "$3" --read-only --tmpfs /tmp:exec \
+        --volume "$work/$1:/recorded:z" --env JAVA_TOOL_OPTIONS="$(image_cache_chart_flags "$2") -Xmx1g" \
+        --entrypoint java "rensa/$2:$(images_tag)" @/recorded/app.args >/dev/null \
+        || fail "The $1 that records the caches could not be started."
+}
+
+image_cache_await() {
+    local began=$SECONDS
+    until image_cache_ask "$prefix-$1" "$2" /q/health/ready; do
+        [ "$("$container_program" inspect --format '{{.State.Running}}' "$prefix-$1")" = true ] \
+            && [ $((SECONDS - began)) -lt "$IMAGE_CACHE_START_SECONDS" ] || image_cache_give_up "$1" "did not start"
+        sleep 1
+    done
+    image_cache_ask "$prefix-$1" "$2" /q/metrics || true
+}
+
+# The arguments of java. A cache contains linked classes only of the JVM's own loader, so all jars are on its class
+# path. Transformed classes come before their originals.
 image_cache_arguments() {
     local app=$root/$1-service/target/quarkus-app main
     case $1 in
@@ -33,7 +91,8 @@ image_cache_arguments() {
         wallet) main=dev.rensa.wallet.app.WalletMain ;;
         explorer) main=dev.rensa.explorer.app.ExplorerMain ;;
     esac
-    printf '%s\n' "$2"
+    # Cached machine code would tie the image to the processor that recorded it.
+    printf '%s\n' "$2" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching
     sed -n 's/^quarkus\.jib\.jvm-entrypoint=java,\(.*\),-jar,.*$/\1/p' "$root/$1-service/src/main/resources/application.properties" | tr ',' '\n'
     printf -- '--add-opens=java.base/%s=ALL-UNNAMED\n' java.lang java.nio jdk.internal.misc
     printf -- '-cp\n'
@@ -42,42 +101,9 @@ image_cache_arguments() {
     printf '\n%s\n' "$main"
 }
 
-# One start, with the flags that the chart gives and some requests, and an orderly end.
-image_cache_record() {
-    local service=$1 image=$2 folder=$3 name=rensa-recording-$1-$$ management http began=$SECONDS path
-    case $service in
-        node) management=9000 http=8080 ;;
-        wallet) management=9010 http=8090 ;;
-        explorer) management=9020 http=8070 ;;
-    esac
-    # However this ends, the container does not stay.
-    # shellcheck disable=SC2064
-    trap "'$container_program' rm --force '$name' >/dev/null 2>&1 || true" EXIT
-    trap 'exit 130' INT
-    trap 'exit 143' TERM
-    # Native libraries are unpacked to /tmp and loaded there, which Docker forbids without exec.
-    "$container_program" run --detach --name "$name" --pull=never --read-only --tmpfs /tmp:exec --volume "$folder:/recorded" \
-        --env JAVA_TOOL_OPTIONS="$(image_cache_chart_flags "$service")" --env "$(image_cache_data "$service")=/tmp/data" \
-        --entrypoint java "$image" @/recorded/app.args >/dev/null \
-        || fail "The container of $image that records the cache could not be started."
-    until image_cache_ask "$name" "$management" /q/health/started; do
-        [ $((SECONDS - began)) -lt "$IMAGE_CACHE_START_SECONDS" ] || image_cache_give_up "$name" "$image did not start"
-        sleep 0.5
-    done
-    for path in /status / /blocks/tip /peers /mempool /api/blocks /api/nodes /api/tree; do
-        image_cache_ask "$name" "$http" "$path" || true
-    done
-    image_cache_ask "$name" "$management" /q/health/ready || true
-    image_cache_ask "$name" "$management" /q/metrics || true
-    "$container_program" stop --time "$IMAGE_CACHE_END_SECONDS" "$name" >/dev/null 2>&1 || true
-    [ -s "$folder/app.aot" ] || image_cache_give_up "$name" "$image wrote no cache"
-    "$container_program" rm --force "$name" >/dev/null
-    trap - EXIT INT TERM
-}
-
 image_cache_give_up() {
-    "$container_program" logs --tail 20 "$1" >&2 || true
-    fail "$2. Its last lines are above."
+    "$container_program" logs --tail 20 "$prefix-$1" >&2 || true
+    fail "The $1 $2. The end of its log is above."
 }
 
 # One request from inside of the container; true if the answer is 200. The images have a shell, and no program that speaks HTTP.
@@ -85,14 +111,6 @@ image_cache_ask() {
     # shellcheck disable=SC2016
     "$container_program" exec "$1" bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" && printf "GET %s HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n" "$1" >&3 \
         && read -r _ status _ <&3 && cat <&3 >/dev/null && [ "$status" = 200 ]' "$2" "$3" >/dev/null 2>&1
-}
-
-image_cache_data() {
-    case $1 in
-        node) printf RENSA_DATA_DIR ;;
-        wallet) printf RENSA_WALLET_DATA_DIR ;;
-        explorer) printf RENSA_EXPLORER_DATA_DIR ;;
-    esac
 }
 
 image_cache_chart_flags() {

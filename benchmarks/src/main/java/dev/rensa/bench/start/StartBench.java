@@ -1,61 +1,91 @@
 package dev.rensa.bench.start;
 
-import dev.rensa.bench.report.Figure;
-import dev.rensa.bench.report.Report;
-import dev.rensa.bench.store.BenchNetworks;
-import dev.rensa.network.cluster.LocalNetwork;
-import dev.rensa.network.cluster.LocalNode;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
+import dev.rensa.bench.report.Report;
+import dev.rensa.network.cluster.ServiceProcess;
+import dev.rensa.bench.report.Figure;
+import dev.rensa.network.cluster.LocalWallet;
+import java.util.Arrays;
+import java.time.Duration;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import java.util.function.Consumer;
+import java.nio.file.Path;
+import dev.rensa.network.cluster.LocalNode;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalExplorer;
+import dev.rensa.network.cluster.LocalService;
+import dev.rensa.network.cluster.Packaging;
+import dev.rensa.network.training.TrainingLoad;
 
-/** (e) From starting the process to a readiness probe that answers 200, without and with an AOT cache. */
+/** (e) Start time and memory of each service on the JVM, with an AOT cache, and as a native program if one is built. */
 public final class StartBench {
 
-    private static final int RUNS = 5;
+    private static final int RUNS = 3;
 
-    /** Writing the cache happens when the recorded process ends. */
-    private static final Duration CACHE_BOUND = Duration.ofMinutes(2);
+    /** A recording process writes its cache when it ends. */
+    private static final Duration STOP_BOUND = Duration.ofMinutes(3);
 
-    private static final Map<String, String> LONELY = Map.of("rensa.mining.enabled", "false");
+    private static final List<String> NAMES = List.of("node", "wallet", "explorer");
+    private static final Map<String, String> SETTINGS = Map.of("rensa.mining.mode", "manual");
 
     private StartBench() {}
 
     public static void run(Report report, Path directory) {
-        try (LocalNetwork network = new LocalNetwork(directory, 1, BenchNetworks.easiest(), LONELY)) {
-            LocalNode node = network.nodes().getFirst();
-            report.add(Figure.of(
-                    "e", "start to ready, JVM", median(node, List.of()), "ms", "empty store, median of " + RUNS));
-            Path cache = directory.resolve("node.aot");
-            node.start(List.of("-XX:AOTCacheOutput=" + cache));
-            node.awaitReady();
-            for (int i = 0; i < 100; i++) {
-                node.client().status();
-            }
-            node.stop(CACHE_BOUND);
-            report.add(Figure.of(
-                    "e",
-                    "start to ready, JVM with AOT cache",
-                    median(node, List.of("-XX:AOTCache=" + cache)),
-                    "ms",
-                    "recorded on this machine with a hundred requests"));
+        measure(Packaging.RECORDING, directory, _ -> {});
+        measure(Packaging.JVM, directory, report::add);
+        measure(Packaging.CACHE, directory, report::add);
+        if (NAMES.stream().allMatch(name -> Packaging.hasNativeProgram(name + "-service"))) {
+            measure(Packaging.NATIVE, directory, report::add);
+        } else {
+            System.out.println("Native programs are not measured. Build them with ./rensa native.");
         }
     }
 
-    /** Starts and stops a node some times; the middle of the times in milliseconds. */
-    public static double median(LocalNode node, List<String> jvmOptions) {
-        List<Double> millis = new ArrayList<>();
+    /** The median time in milliseconds from the start of a service until it is ready. Stops it again. */
+    public static double median(LocalService service, Packaging packaging) {
+        double[] millis = new double[RUNS];
         for (int i = 0; i < RUNS; i++) {
             long began = System.nanoTime();
-            node.start(jvmOptions);
-            node.awaitReady();
-            millis.add((System.nanoTime() - began) / 1e6);
-            node.stop();
+            ServiceProcess process = service.start(packaging);
+            service.awaitReady();
+            millis[i] = (System.nanoTime() - began) / 1e6;
+            process.stop();
         }
-        Collections.sort(millis);
-        return millis.get(RUNS / 2);
+        Arrays.sort(millis);
+        return millis[RUNS / 2];
+    }
+
+    private static void measure(Packaging packaging, Path directory, Consumer<Figure> report) {
+        String form = packaging.name().toLowerCase(Locale.ROOT);
+        try (LocalNetwork network = new LocalNetwork(directory.resolve(form), 2, DevelopmentGenesis.get(), SETTINGS);
+                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
+                LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
+            LocalNode node = network.nodes().getFirst();
+            LocalNode peer = network.nodes().getLast();
+            peer.start(Packaging.JVM);
+            peer.awaitLive();
+            List<LocalService> services = List.of(node, wallet, explorer);
+            Map<String, ServiceProcess> processes = new LinkedHashMap<>();
+            for (int i = 0; i < services.size(); i++) {
+                String name = NAMES.get(i) + ", " + form;
+                LocalService service = services.get(i);
+                if (packaging != Packaging.RECORDING) {
+                    report.accept(Figure.of("e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
+                }
+                ServiceProcess process = service.start(packaging);
+                service.awaitReady();
+                processes.put(name, process);
+                report.accept(Figure.of("e", "memory when ready, " + name, process.residentMebibytes(), "MiB", ""));
+            }
+            new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client()).run();
+            processes.forEach((name, process) -> {
+                report.accept(Figure.of("e", "memory after the load, " + name, process.residentMebibytes(), "MiB", ""));
+                report.accept(Figure.of("e", "CPU time of start and load, " + name, process.cpuTime().toMillis() / 1e3, "s", ""));
+            });
+            processes.values().forEach(process -> process.terminate(STOP_BOUND));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.bench.store;
 
+import dev.rensa.network.cluster.Packaging;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.start.StartBench;
@@ -106,7 +107,7 @@ public final class StoreBench {
     private void measureProcess(Path folder, String size) {
         try (LocalNetwork network = new LocalNetwork(folder, 1, genesis, Map.of("rensa.mining.enabled", "false"))) {
             LocalNode node = network.nodes().getFirst();
-            report.add(Figure.of("d", "start to ready, " + size, StartBench.median(node, List.of()), "ms", ""));
+            report.add(Figure.of("d", "start to ready, " + size, StartBench.median(node, Packaging.selected()), "ms", ""));
             node.start();
             node.awaitReady();
             collectGarbage(node.processId());
@@ -117,7 +118,7 @@ public final class StoreBench {
                     "MiB",
                     ""));
             report.add(
-                    Figure.of("d", "resident memory, " + size, residentBytes(node.processId()) / MEBIBYTE, "MiB", ""));
+                    Figure.of("d", "resident memory, " + size, node.residentMebibytes(), "MiB", ""));
         }
     }
 
@@ -143,16 +144,4 @@ public final class StoreBench {
         }
     }
 
-    /** What the process has in memory; NaN where the system does not tell as Linux does. */
-    private static double residentBytes(long process) {
-        Path status = Path.of("/proc", Long.toString(process), "status");
-        try (var lines = Files.lines(status)) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
-                    .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) * 1_024)
-                    .findFirst()
-                    .orElse(Double.NaN);
-        } catch (IOException e) {
-            return Double.NaN;
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.network.client;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.Map;
@@ -20,5 +21,10 @@ public final class ExplorerClient {
     /** Posts an object, written as JSON. */
     public JsonNode post(String path, Object body) {
         return http.post(path, body, Map.of(), JsonNode.class);
+    }
+
+    /** The HTML of a page. */
+    public String page(String path) {
+        return new String(http.getBytes(path, "text/html"), StandardCharsets.UTF_8);
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An explorer that follows the nodes of a {@link LocalNetwork}: it keeps its ports and its data through kills and restarts. */
-public final class LocalExplorer implements AutoCloseable {
+public final class LocalExplorer implements LocalService, AutoCloseable {
 
     private static final Duration READY_BOUND = Duration.ofSeconds(60);
 
@@ -65,11 +65,18 @@ public final class LocalExplorer implements AutoCloseable {
 
     /** Starts the process without waiting for it. */
     public void start() {
-        process = ServiceProcess.start(name, "explorer-service", log, settings);
+        start(Packaging.selected());
+}
+
+@Override
+public ServiceProcess start(Packaging packaging) {
+process = ServiceProcess.start(name, log, packaging.command("explorer-service", List.of(), settings));
+return running();
     }
 
     /** Waits until the readiness probe answers 200: it has its database and a node. */
-    public void awaitReady() {
+    @Override
+public void awaitReady() {
         running().awaitReady(managementPort, READY_BOUND);
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One node of a {@link LocalNetwork}: it keeps its ports and its data through kills and restarts. */
-public final class LocalNode {
+public final class LocalNode implements LocalService {
 
     private static final Duration READY_BOUND = Duration.ofSeconds(60);
 
@@ -49,10 +49,16 @@ public final class LocalNode {
 
     /** Starts the process with further options for its JVM. */
     public void start(List<String> jvmOptions) {
-        process = ServiceProcess.start(name, "node-service", log, jvmOptions, settings);
+        process = ServiceProcess.start(name, log, Packaging.selected().command("node-service", jvmOptions, settings));
+}
+
+@Override
+public ServiceProcess start(Packaging packaging) {
+process = ServiceProcess.start(name, log, packaging.command("node-service", List.of(), settings));
+return running();
     }
 
-    /** Waits until the readiness probe answers 200. */
+    @Override
     public void awaitReady() {
         running().awaitReady(managementPort, READY_BOUND);
     }
@@ -100,10 +106,9 @@ public final class LocalNode {
         return running().metric(managementPort, seriesPrefix);
     }
 
-    /** SIGTERM, with more time to end than a node alone needs. */
-    public void stop(Duration bound) {
-        running().stop(bound);
-        process = null;
+    /** Resident memory in MiB. */
+    public double residentMebibytes() {
+        return running().residentMebibytes();
     }
 
     /** CPU time that the process has used since its start. */

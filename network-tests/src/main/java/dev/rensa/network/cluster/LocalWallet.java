@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A wallet before the nodes of a {@link LocalNetwork}: it keeps its ports and its data through kills and restarts. */
-public final class LocalWallet implements AutoCloseable {
+public final class LocalWallet implements LocalService, AutoCloseable {
 
     /** Key of the administrator, which {@link #client()} uses where it is set. */
     public static final String ADMIN_KEY_SETTING = "rensa.wallet.access.admin-key";
@@ -51,11 +51,18 @@ public final class LocalWallet implements AutoCloseable {
 
     /** Starts the process without waiting for it. */
     public void start() {
-        process = ServiceProcess.start(name, "wallet-service", log, settings);
+        start(Packaging.selected());
+}
+
+@Override
+public ServiceProcess start(Packaging packaging) {
+process = ServiceProcess.start(name, log, packaging.command("wallet-service", List.of(), settings));
+return running();
     }
 
     /** Waits until the readiness probe answers 200: it has its database and a node. */
-    public void awaitReady() {
+    @Override
+public void awaitReady() {
         running().awaitReady(managementPort, READY_BOUND);
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import java.util.stream.Stream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,17 +40,7 @@ public final class ServiceProcess {
      * @param settings system properties of the service
      */
     public static ServiceProcess start(String name, String module, Path log, Map<String, String> settings) {
-        return start(name, module, log, List.of(), settings);
-    }
-
-    /**
-     * Starts a service.
-     *
-     * @param jvmOptions for its JVM, beside those that every service gets
-     */
-    static ServiceProcess start(
-            String name, String module, Path log, List<String> jvmOptions, Map<String, String> settings) {
-        return startBy(List.of(), name, module, log, jvmOptions, settings);
+        return start(name, log, Packaging.selected().command(module, List.of(), settings));
     }
 
     /**
@@ -65,16 +56,11 @@ public final class ServiceProcess {
             List<String> jvmOptions,
             Map<String, String> settings) {
         List<String> command = new ArrayList<>(launcher);
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "-XX:+UseCompactObjectHeaders",
-                "--enable-native-access=ALL-UNNAMED"));
-        command.addAll(jvmOptions);
-        settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        command.add("-jar");
-        command.add(packaged(module).toString());
+command.addAll(Packaging.selected().command(module, jvmOptions, settings));
+return start(name, log, command);
+}
+
+static ServiceProcess start(String name, Path log, List<String> command) {
         try {
             Files.createDirectories(log.getParent());
             Process process = new ProcessBuilder(command)
@@ -88,14 +74,15 @@ public final class ServiceProcess {
         }
     }
 
-    private static Path packaged(String module) {
-        for (String root : List.of("..", ".")) {
-            Path jar = Path.of(root, module, "target", "quarkus-app", "quarkus-run.jar");
-            if (Files.exists(jar)) {
-                return jar.toAbsolutePath().normalize();
-            }
+    /** Resident memory in MiB; not a number on systems other than Linux. */
+    public double residentMebibytes() {
+        try (Stream<String> lines = Files.lines(Path.of("/proc", Long.toString(id()), "status"))) {
+            return lines.filter(line -> line.startsWith("VmRSS:"))
+                    .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024.0)
+                    .sum();
+        } catch (IOException e) {
+            return Double.NaN;
         }
-        throw new IllegalStateException(module + " is not packaged; run ./mvnw package first");
     }
 
     /** Whether the process still runs. */
