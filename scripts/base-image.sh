@@ -5,6 +5,7 @@ BASE_IMAGE_PROGRAMS="bash sh sleep cat id ls mkdir"
 BASE_IMAGE_JDK_LIBRARIES="libjli libjava libjimage libzip libnet libnio libextnet libmanagement libmanagement_ext libverify libprefs"
 
 # Sets base_image to an archive as docker save writes it, which jib reads.
+# Native programs may be arguments. The base then has their libraries instead of the JDK.
 base_image_make() {
     [ "$(uname -s)" = Linux ] && command -v ldd >/dev/null \
         || fail "--own-base works only on Linux. Leave it out to use a base image from a registry."
@@ -13,24 +14,29 @@ base_image_make() {
     rm -rf "$work"
     mkdir -p "$work/archive" "$work/root/tmp" "$work/root/etc" "$work/root/opt" "$work/root/usr/bin"
     chmod 1777 "$work/root/tmp"
-    base_image_fill "$work/root"
+    [ $# -gt 0 ] || base_image_add_jdk "$work/root"
+    base_image_fill "$work/root" "$@"
     base_image_tar "$work/root" "$work/archive/layer.tar" .
     base_image_describe "$work/archive"
     base_image_tar "$work/archive" "$base_image" manifest.json config.json layer.tar
     rm -rf "$work/root" "$work/archive"
 }
 
-base_image_fill() {
-    local target=$1 program file part
+base_image_add_jdk() {
+    local target=$1 part
     cp -a "$JAVA_HOME/." "$target/opt/java"
     for part in jmods demo man include legal lib/src.zip lib/ct.sym; do
         rm -rf "$target/opt/java/$part"
     done
     ln -s /opt/java/bin/java "$target/usr/bin/java"
+}
+
+base_image_fill() {
+    local target=$1 program file
     for program in $BASE_IMAGE_PROGRAMS; do
         command -v "$program"
     done >"$target.files"
-    base_image_libraries "$target" | sort -u >>"$target.files"
+    base_image_libraries "$@" | sort -u >>"$target.files"
     while read -r file; do
         mkdir -p "$target${file%/*}"
         cp -L "$file" "$target$file"
@@ -54,11 +60,14 @@ base_image_libraries() {
             ldd "$library"
         done <"$1.files"
         ldd "$JAVA_HOME/bin/java" "$JAVA_HOME/lib/server/libjvm.so"
+        for library in "${@:2}"; do
+            ldd "$library"
+        done
         for library in $BASE_IMAGE_JDK_LIBRARIES; do
             [ ! -e "$JAVA_HOME/lib/$library.so" ] || ldd "$JAVA_HOME/lib/$library.so"
         done
     } | grep -o '/[^ ():]*' | grep -v "^$JAVA_HOME/"
-    ldconfig -p | sed -n 's/^[[:space:]]*lib\(stdc++\|nss_dns\|nss_files\|resolv\)\.so\.[0-9]* .*=> //p' | grep -v -e '/lib32/' -e '/libx32/'
+    ldconfig -p | sed -n 's/^[[:space:]]*lib\(stdc++\|z\|nss_dns\|nss_files\|resolv\)\.so\.[0-9]* .*=> //p' | grep -v -e '/lib32/' -e '/libx32/'
     ldconfig -p | sed -n 's/^[[:space:]]*libgcc_s\.so\.1 .*=> //p' | grep -v -e '/lib32/' -e '/libx32/'
 }
 

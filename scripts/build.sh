@@ -8,6 +8,19 @@ build_artifact() {
     esac
 }
 
+# Takes a service, such as node.
+build_native_artifact() {
+    set -- "$root/$1-service"/target/*-runner
+    printf '%s' "$1"
+}
+
+# The first source of a module that passes the given tests of find.
+build_sources() {
+    local module=$1
+    shift
+    find "$root/pom.xml" "$root"/{protocol,service-base,"$module"}/{pom.xml,src/main} "$@" -print | head -n 1
+}
+
 # Maven leaves an artifact alone whose inputs only look newer, so the last successful build counts beside its date. Folders count
 # too: a file that was deleted is seen in its folder's date alone.
 # With an argument that profile's module counts too, which has the profile's name.
@@ -17,9 +30,7 @@ build_is_stale() {
         artifact=$(build_artifact "$module")
         [ -e "$artifact" ] || return 0
         [ -e "$stamp" ] || stamp=$artifact
-        [ -z "$(find "$root/pom.xml" "$root/protocol/pom.xml" "$root/protocol/src/main" \
-            "$root/service-base/pom.xml" "$root/service-base/src/main" \
-            "$root/$module/pom.xml" "$root/$module/src/main" -newer "$artifact" -newer "$stamp" -print | head -n 1)" ] || return 0
+        [ -z "$(build_sources "$module" -newer "$artifact" -newer "$stamp")" ] || return 0
     done
     return 1
 }
@@ -88,9 +99,8 @@ build_test() {
         clienttools_find && say "$clienttools"
         return
     fi
-    if [ "${1:-}" = cluster ]; then
-        shift
-        cluster_test "$@"
+    if [ "${1:-}" = cluster ] || [ "${1:-}" = native ]; then
+        "$1_test" "${@:2}"
         return
     fi
     jdk_use
@@ -101,6 +111,13 @@ build_test() {
     say "Compiling …"
     build_maven -T 1C --quiet -Pbenchmarks verify "$@" -DskipTests
     build_maven --batch-mode --no-transfer-progress -Pbenchmarks -Dspotless.check.skip -Dquarkus.build.skip verify "$@"
+}
+
+# Runs the named tests of network-tests on services that are already built.
+build_test_packaged() {
+    build_maven --batch-mode --no-transfer-progress -pl network-tests -am verify -Dquarkus.build.skip \
+        -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+        "-Dit.test=$1" -Dfailsafe.failIfNoSpecifiedTests=false "${@:2}"
 }
 
 # Some tests ask a real DNS server, others look at the pages in a real browser, generate clients or run containers. Where these

@@ -27,20 +27,44 @@ images_program() {
 }
 
 images_build() {
-    local services='' own_base=no cached=no
+    local services=() own_base=no form=jvm service
     while [ $# -gt 0 ]; do
-        case $1 in
-            node | wallet | explorer) services="$services $1" ;;
-            --own-base) own_base=yes ;;
-            --aot) cached=yes ;;
-            *) fail "Usage: ./rensa images [--own-base] [--aot] [node] [wallet] [explorer]" ;;
+        case $form:$1 in
+            *:node | *:wallet | *:explorer) services+=("$1") ;;
+            *:--own-base) own_base=yes ;;
+            jvm:--aot | jvm:--native) form=${1#--} ;;
+            *) fail "Usage: ./rensa images [--own-base] [--aot | --native] [node] [wallet] [explorer]" ;;
         esac
         shift
     done
-    services=${services:-node wallet explorer}
+    [ ${#services[@]} -gt 0 ] || services=(node wallet explorer)
     images_program
     jdk_use
     build_prepare
+    say "Building images with $container_program …"
+    case $form in
+        jvm) images_build_jvm "${services[@]/%/-service}" ;;
+        aot)
+            # The recording needs a whole network and its load, whichever services get a cache.
+            images_build_jvm node-service wallet-service explorer-service network-tests
+            image_cache_add "${services[@]}"
+            ;;
+        native)
+            local RENSA_TAG=${RENSA_TAG:-$(images_tag)-native}
+            native_images "${services[@]}"
+            ;;
+    esac
+    for service in "${services[@]}"; do
+        "$container_program" tag "rensa/$service:$(images_tag)" "$(images_full_name "$service")" \
+            || fail "The build succeeded, but $container_program has no image rensa/$service:$(images_tag)."
+        say "  rensa/$service:$(images_tag)"
+    done
+    say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
+}
+
+# Takes Maven modules.
+images_build_jvm() {
+    local modules=$*
     set -- -Dquarkus.container-image.build=true "-Dquarkus.container-image.tag=$(images_tag)" \
         "-Dquarkus.jib.docker-executable-name=$container_program"
     images_revision >/dev/null \
@@ -49,21 +73,8 @@ images_build() {
         base_image_make
         set -- "$@" "-Dquarkus.jib.base-jvm-image=tar://$base_image"
     fi
-    local service modules=
-    for service in $services; do
-        modules=$modules,$service-service
-    done
-    say "Building images with $container_program …"
-    build_maven --quiet -DskipTests -Pimages -pl "${modules#,}" -am package "$@" \
+    build_maven --quiet -DskipTests -Pimages -pl "${modules// /,}" -am package "$@" \
         || fail "The images could not be built. The reason is above. Without access to a registry, use --own-base."
-    for service in $services; do
-        "$container_program" image inspect "rensa/$service:$(images_tag)" >/dev/null 2>&1 \
-            || fail "The build succeeded, but $container_program has no image rensa/$service:$(images_tag)."
-        [ "$cached" = no ] || image_cache_add "$service"
-        "$container_program" tag "rensa/$service:$(images_tag)" "$(images_full_name "$service")"
-        say "  rensa/$service:$(images_tag)"
-    done
-    say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
 }
 
 # The commit that is checked out; none where files differ from it.

@@ -72,8 +72,7 @@ process_start() {
     log=$(process_log "$name")
     mkdir -p "$home/run" "$home/log" "$(process_data "$name")"
     [ ! -e "$log" ] || mv "$log" "$log.previous"
-    set -- -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-        -Dquarkus.http.host=127.0.0.1 "-Dquarkus.http.port=$(service_http_port "$name")" \
+    set -- -Dquarkus.http.host=127.0.0.1 "-Dquarkus.http.port=$(service_http_port "$name")" \
         -Dquarkus.management.host=127.0.0.1 "-Dquarkus.management.port=$(service_management_port "$name")" \
         "$(process_mark "$name")"
     case $name in
@@ -86,19 +85,27 @@ process_start() {
             [ -z "$group" ] || set -- "$@" "-Drensa.peer.group=$group"
             [ -z "$(genesis_file)" ] || set -- "$@" "-Drensa.genesis-file=$(genesis_file)"
             ;;
-        *) set -- -Xmx256m -XX:+UseSerialGC "$@" "-Drensa.$name.nodes=$(service_node_urls)" ;;
+        *) set -- -Xmx256m "$@" "-Drensa.$name.nodes=$(service_node_urls)" ;;
     esac
     case $name in
         wallet) set -- "$@" "-Drensa.wallet.explorer-url=$(service_url explorer)" ;;
         explorer) set -- "$@" "-Drensa.explorer.wallet-url=$(service_url wallet)" ;;
     esac
+    if [ "${RENSA_PACKAGING:-}" = native ]; then
+        set -- "$(build_native_artifact "${name%%-*}")" "$@"
+        [ -x "$1" ] || fail "RENSA_PACKAGING is native, but $name has no native program. Build it with ./rensa native."
+    else
+        [ "${name%%-*}" = node ] || set -- -XX:+UseSerialGC "$@"
+        set -- "$JAVA_HOME/bin/java" -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
+            --sun-misc-unsafe-memory-access=allow "$@" -jar "$(build_artifact "${name%%-*}-service")"
+    fi
     (
         # Ctrl+C reaches all programs of a terminal, and is to end the waiting only. Java leaves an ignored signal ignored.
         trap '' INT
         # The script's own settings must not be taken for the service's.
-        unset RENSA_HOME RENSA_JDK_SEARCH RENSA_JDK_URL
+        unset RENSA_HOME RENSA_JDK_SEARCH RENSA_JDK_URL RENSA_PACKAGING
         cd "$(process_data "$name")" || exit 1
-        exec nohup "$JAVA_HOME/bin/java" "$@" -jar "$(build_artifact "${name%%-*}-service")" >"$log" 2>&1 </dev/null
+        exec nohup "$@" >"$log" 2>&1 </dev/null
     ) &
     id=$!
     rm -f "$home/run/$name.pid"

@@ -39,6 +39,12 @@
             <artifactId>quarkus-flyway</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- The builder of native programs brings it. -->
+        <dependency>
+            <groupId>org.graalvm.sdk</groupId>
+            <artifactId>nativeimage</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>

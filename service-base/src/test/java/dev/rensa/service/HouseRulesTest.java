@@ -16,6 +16,7 @@ class HouseRulesTest extends PackageRules {
                         "database", Set.of(),
                         "node", Set.of(),
                         "limit", Set.of(),
+"nativeimage", Set.of(),
                         "loop", Set.of()));
     }
 }

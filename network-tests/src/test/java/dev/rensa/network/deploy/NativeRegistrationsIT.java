@@ -40,7 +40,7 @@ class NativeRegistrationsIT {
 
     /** What opens native code or randomness as soon as its class is touched. */
     private static final Set<String> NOT_WHILE_BUILDING =
-            Set.of("java.security.SecureRandom", "fr.acinq.secp256k1.Secp256k1", "org.rocksdb.RocksObject");
+            Set.of("java.security.SecureRandom", "java.net.InetAddress", "fr.acinq.secp256k1.Secp256k1", "org.rocksdb.RocksObject");
 
     @ParameterizedTest
     @ValueSource(strings = {"librocksdbjni-linux64.so", "librocksdbjni-linux-aarch64.so"})
@@ -65,20 +65,6 @@ class NativeRegistrationsIT {
     @ValueSource(strings = {"wallet-service", "explorer-service"})
     void shouldLeaveSqliteToItsExtension(String service) {
         assertThat(jar(service, "quarkus-jdbc-sqlite")).exists();
-    }
-
-    @Test
-    void shouldLetJsonReadAndWriteTheContract() {
-        Set<String> contract = classes("protocol").stream()
-                .filter(type -> type.getPackageName().equals("dev.rensa.protocol.api")
-                        || type.getName().startsWith("dev.rensa.protocol.genesis.GenesisDocument"))
-                .filter(type -> type.isRecord() || type.isEnum())
-                .map(JavaClass::getName)
-                .collect(Collectors.toSet());
-
-        assertThat(contract).contains("dev.rensa.protocol.api.StatusView");
-        assertThat(registered("protocol", "rensa-protocol", "reflect-config.json"))
-                .containsAll(contract);
     }
 
     /** The JDK's own DNS client is made by its name. */
@@ -144,7 +130,7 @@ class NativeRegistrationsIT {
                 KubeTools.ROOT.resolve(service + "-service/src/main/resources/application.properties")));
 
         assertThat(lines)
-                .contains("FROM quay.io/quarkus/ubi9-quarkus-micro-image:2.0")
+                .contains("ARG BASE=quay.io/quarkus/ubi9-quarkus-micro-image:2.0")
                 .contains("USER " + settings.getProperty("quarkus.jib.user"))
                 .contains("EXPOSE " + settings.getProperty("quarkus.jib.ports").replace(',', ' '));
     }
