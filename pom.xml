@@ -43,6 +43,7 @@
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <axe-core.version>4.11.0</axe-core.version>
+        <bitcoinj.version>0.17.1</bitcoinj.version>
         <bouncycastle.version>1.86</bouncycastle.version>
         <d3.version>7.9.0</d3.version>
         <echarts.version>6.0.0</echarts.version>
@@ -60,6 +61,7 @@
         <jdbi.version>3.55.0</jdbi.version>
         <secp256k1.version>0.23.0</secp256k1.version>
         <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+        <web3j.version>4.13.0</web3j.version>
         <zxing.version>3.5.4</zxing.version>
 
         <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -450,7 +452,7 @@
     </build>
 
     <profiles>
-        <!-- Native programs, made in a container that has GraalVM: ./mvnw package -Dnative -DskipTests -pl node-service -am -->
+        <!-- ./rensa native -->
         <profile>
             <id>native</id>
             <activation>

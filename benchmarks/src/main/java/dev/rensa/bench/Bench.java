@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;
 import dev.rensa.bench.explorer.ExplorerBench;
@@ -88,7 +89,11 @@ public final class Bench {
             report.progress("single requests are skipped: " + Wrk.MISSING);
             return;
         }
-        new SingleRequestBench(report, directory, options.singleRequests()).measureNode();
+        SingleRequestBench bench = new SingleRequestBench(report, directory, options.singleRequests());
+        double nodePerSecond = bench.measureNode();
+        if (options.otherPrograms()) {
+            new Comparison(report, directory, bench).run(nodePerSecond);
+        }
     }
 
     private static void confirm(MeasuredNetwork network, Report report, Path directory, int seconds) {

@@ -1,6 +1,7 @@
 package dev.rensa.bench;
 
-import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param storeAccounts (d) numbers of accounts
  * @param submissions (f) transfers in each form of a batch
  * @param singleRequests (f) single requests of a round
+ * @param otherPrograms (f) whether Anvil and bitcoind are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param markdown file for the table; empty for none
  */
@@ -35,6 +37,7 @@ record Options(
         List<Integer> storeAccounts,
         int submissions,
         int singleRequests,
+        boolean otherPrograms,
         int walletTransfers,
         String markdown) {
 
@@ -56,6 +59,7 @@ record Options(
             List.of(10_000, 100_000, 1_000_000),
             400_000,
             64_000,
+            false,
             30_000,
             "");
 
@@ -73,26 +77,58 @@ record Options(
             List.of(10_000),
             10_000,
             1_000,
+            false,
             500,
             "");
 
     /** Parts with their options. */
     static Options parse(List<String> arguments) {
         Options options = arguments.contains("--quick") ? QUICK : USUAL;
-        Iterator<String> rest = arguments.iterator();
-        while (rest.hasNext()) {
-            String argument = rest.next();
+        Deque<String> rest = new ArrayDeque<>(arguments);
+        boolean partsNamed = false;
+        while (!rest.isEmpty()) {
+            String argument = rest.removeFirst();
             if (!argument.startsWith("--")) {
                 options = options.withParts(argument);
+                partsNamed = true;
+            } else if (argument.equals("--peers") && !startsWithNumber(rest)) {
+                options = options.withOtherPrograms();
             } else if (!argument.equals("--quick")) {
-                if (!rest.hasNext()) {
+                if (rest.isEmpty()) {
                     throw new IllegalArgumentException(
                             argument + " takes a value. ./rensa help lists the options of bench.");
                 }
-                options = options.with(argument, rest.next());
+                options = options.with(argument, rest.removeFirst());
             }
         }
-        return options;
+        if (options.otherPrograms && !options.parts.contains("f")) {
+            throw new IllegalArgumentException(
+                    "--peers without a number compares part f with other programs. Add part f, or a number for part b.");
+        }
+        return options.otherPrograms && !partsNamed ? options.withParts("f") : options;
+    }
+
+    private static boolean startsWithNumber(Deque<String> arguments) {
+        return !arguments.isEmpty() && arguments.getFirst().matches("-?\\d.*");
+    }
+
+    private Options withOtherPrograms() {
+        return new Options(
+                parts,
+                networks,
+                seconds,
+                transfers,
+                accounts,
+                peers,
+                nodes,
+                blockBytes,
+                storeBlocks,
+                storeAccounts,
+                submissions,
+                singleRequests,
+                true,
+                walletTransfers,
+                markdown);
     }
 
     private Options withParts(String letters) {
@@ -151,6 +187,7 @@ record Options(
                 storeAccounts,
                 submissions,
                 singleRequests,
+                otherPrograms,
                 walletTransfers,
                 newMarkdown);
     }
@@ -169,6 +206,7 @@ record Options(
                 accountNumbers,
                 submissions,
                 singleRequests,
+                otherPrograms,
                 walletTransfers,
                 markdown);
     }

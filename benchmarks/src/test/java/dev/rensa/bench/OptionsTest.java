@@ -30,7 +30,21 @@ class OptionsTest {
     }
 
     @Test
+    void shouldCompareWithOtherProgramsWhenPeersHasNoNumber() {
+        assertThat(Options.parse(List.of("--peers")))
+                .returns(true, Options::otherPrograms)
+                .returns("f", Options::parts);
+        assertThat(Options.parse(List.of("--peers", "af", "--quick")))
+                .returns(true, Options::otherPrograms)
+                .returns("af", Options::parts);
+        assertThat(Options.parse(List.of("--peers", "2")))
+                .returns(false, Options::otherPrograms)
+                .returns(2, Options::peers);
+    }
+
+    @Test
     void shouldSayWhatIsWrong() {
+        assertThatThrownBy(() -> Options.parse(List.of("b", "--peers"))).hasMessageContaining("Add part f");
         assertThatThrownBy(() -> Options.parse(List.of("x"))).hasMessageContaining("no part 'x'");
         assertThatThrownBy(() -> Options.parse(List.of("--seconds", "0"))).hasMessageContaining("not '0'");
         assertThatThrownBy(() -> Options.parse(List.of("--seconds"))).hasMessageContaining("takes a value");

@@ -30,7 +30,7 @@ public final class ConfirmBench {
     private static final int BLOCK_BYTES = 8 << 20;
 
     /** More is signed beforehand than this share of the ceiling could use up. */
-    static final double SIGNED_SHARE = 0.7;
+    static final double SIGNED_SHARE = 0.8;
 
     private ConfirmBench() {}
 

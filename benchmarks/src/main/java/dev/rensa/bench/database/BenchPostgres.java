@@ -18,6 +18,9 @@ public final class BenchPostgres implements AutoCloseable {
                     .setDataDirectory(directory.resolve("postgresql"))
                     .setServerConfig("shared_buffers", "512MB")
                     .setServerConfig("max_wal_size", "4GB")
+                    // The library switches both off.
+                    .setServerConfig("fsync", "on")
+                    .setServerConfig("synchronous_commit", "on")
                     .start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,12 +2,11 @@ package dev.rensa.bench.explorer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.bench.load.Programs;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.ServiceProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,8 +32,8 @@ final class LocalExplorer implements AutoCloseable {
 
     /** Starts it; {@code more} are further settings. */
     LocalExplorer(Path directory, List<URI> nodes, Map<String, String> more) {
-        port = freePort();
-        managementPort = freePort();
+        port = Programs.freePort();
+        managementPort = Programs.freePort();
         Map<String, String> settings = new HashMap<>(more);
         settings.put("rensa.explorer.nodes", nodes.stream().map(URI::toString).collect(Collectors.joining(",")));
         settings.put("rensa.explorer.data-dir", directory.toString());
@@ -84,14 +83,6 @@ final class LocalExplorer implements AutoCloseable {
                 bound,
                 () -> get("/api/index"),
                 () -> json("/api/index").path("state").asText().equals("current"));
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

@@ -24,7 +24,8 @@ public record Requests(URI url, List<Post> posts, int expectedStatus, String exp
             text.append("Host: ").append(url.getRawAuthority()).append("\r\n");
             text.append("Content-Type: application/json\r\n");
             text.append("Content-Length: ").append(json.getBytes(UTF_8).length).append("\r\n");
-            headers.forEach((name, value) -> text.append(name).append(": ").append(value).append("\r\n"));
+            headers.forEach((name, value) ->
+                    text.append(name).append(": ").append(value).append("\r\n"));
             return text.append("\r\n").append(json).toString().getBytes(UTF_8);
         }
     }

@@ -1,24 +1,24 @@
 package dev.rensa.bench.start;
 
-import java.util.Map;
-import dev.rensa.bench.report.Report;
-import dev.rensa.network.cluster.ServiceProcess;
 import dev.rensa.bench.report.Figure;
-import dev.rensa.network.cluster.LocalWallet;
-import java.util.Arrays;
-import java.time.Duration;
-import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import java.util.function.Consumer;
-import java.nio.file.Path;
-import dev.rensa.network.cluster.LocalNode;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.bench.report.Report;
 import dev.rensa.network.cluster.LocalExplorer;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalService;
+import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.Packaging;
+import dev.rensa.network.cluster.ServiceProcess;
 import dev.rensa.network.training.TrainingLoad;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** (e) Start time and memory of each service on the JVM, with an AOT cache, and as a native program if one is built. */
 public final class StartBench {
@@ -73,7 +73,8 @@ public final class StartBench {
                 String name = NAMES.get(i) + ", " + form;
                 LocalService service = services.get(i);
                 if (packaging != Packaging.RECORDING) {
-                    report.accept(Figure.of("e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
+                    report.accept(Figure.of(
+                            "e", "start to ready, " + name, median(service, packaging), "ms", "median of " + RUNS));
                 }
                 ServiceProcess process = service.start(packaging);
                 service.awaitReady();
@@ -83,7 +84,12 @@ public final class StartBench {
             new TrainingLoad(List.of(node.client(), peer.client()), wallet.client(), explorer.client()).run();
             processes.forEach((name, process) -> {
                 report.accept(Figure.of("e", "memory after the load, " + name, process.residentMebibytes(), "MiB", ""));
-                report.accept(Figure.of("e", "CPU time of start and load, " + name, process.cpuTime().toMillis() / 1e3, "s", ""));
+                report.accept(Figure.of(
+                        "e",
+                        "CPU time of start and load, " + name,
+                        process.cpuTime().toMillis() / 1e3,
+                        "s",
+                        ""));
             });
             processes.values().forEach(process -> process.terminate(STOP_BOUND));
         }

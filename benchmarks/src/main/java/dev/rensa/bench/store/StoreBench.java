@@ -1,17 +1,16 @@
 package dev.rensa.bench.store;
 
-import dev.rensa.network.cluster.Packaging;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.start.StartBench;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
+import dev.rensa.network.cluster.Packaging;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -107,7 +106,8 @@ public final class StoreBench {
     private void measureProcess(Path folder, String size) {
         try (LocalNetwork network = new LocalNetwork(folder, 1, genesis, Map.of("rensa.mining.enabled", "false"))) {
             LocalNode node = network.nodes().getFirst();
-            report.add(Figure.of("d", "start to ready, " + size, StartBench.median(node, Packaging.selected()), "ms", ""));
+            report.add(
+                    Figure.of("d", "start to ready, " + size, StartBench.median(node, Packaging.selected()), "ms", ""));
             node.start();
             node.awaitReady();
             collectGarbage(node.processId());
@@ -117,8 +117,7 @@ public final class StoreBench {
                     node.metric("jvm_memory_used_bytes{area=\"heap\"") / MEBIBYTE,
                     "MiB",
                     ""));
-            report.add(
-                    Figure.of("d", "resident memory, " + size, node.residentMebibytes(), "MiB", ""));
+            report.add(Figure.of("d", "resident memory, " + size, node.residentMebibytes(), "MiB", ""));
         }
     }
 
@@ -143,5 +142,4 @@ public final class StoreBench {
             Thread.currentThread().interrupt();
         }
     }
-
 }

@@ -48,6 +48,11 @@ final class MeasuredNode implements MeasuredProgram {
     }
 
     @Override
+    public String version() {
+        return node().client().status().version();
+    }
+
+    @Override
     public Requests prepare(int transfers) {
         SignedLoad load = sign(1, transfers);
         List<Requests.Post> posts = IntStream.range(0, transfers)
@@ -62,7 +67,8 @@ final class MeasuredNode implements MeasuredProgram {
 
     @Override
     public void mine() {
-        node().client().mine(1);
+        // The running miner can replace one block with an older template of the same height, but not two.
+        node().client().mine(2);
     }
 
     @Override
@@ -75,7 +81,10 @@ final class MeasuredNode implements MeasuredProgram {
         long height = node().client().status().height();
         while (countedHeight < height) {
             countedHeight++;
-            confirmed += node().client().block(Long.toString(countedHeight)).orElseThrow().transactionCount();
+            confirmed += node().client()
+                    .block(Long.toString(countedHeight))
+                    .orElseThrow()
+                    .transactionCount();
         }
         return confirmed;
     }

@@ -12,6 +12,9 @@ public interface MeasuredProgram extends AutoCloseable {
     /** Its name in the report. */
     String name();
 
+    /** Its version, as the running program reports it. */
+    String version();
+
     /** Signs the next transfers. The program is ready for them afterwards. */
     Requests prepare(int transfers);
 

@@ -47,8 +47,8 @@ public final class SingleRequestBench {
         Round first = round(program);
         // The second round only warms up.
         round(program);
-        Rounds<Round> rounds =
-                new Rounds<>(Stream.generate(() -> round(program)).limit(WARM_ROUNDS).toList());
+        Rounds<Round> rounds = new Rounds<>(
+                Stream.generate(() -> round(program)).limit(WARM_ROUNDS).toList());
         Round warm = new Round(
                 rounds.median(Round::perSecond), rounds.median(Round::cpuMicros), rounds.median(Round::wrkPercent));
 
@@ -79,8 +79,8 @@ public final class SingleRequestBench {
         // Counting reads blocks, which is not part of the measured work.
         long confirmed = program.confirmed();
         if (confirmed != expected) {
-            throw new IllegalStateException(
-                    "%s accepted %,d transfers, but its blocks have %,d".formatted(program.name(), expected, confirmed));
+            throw new IllegalStateException("%s accepted %,d transfers, but its blocks have %,d"
+                    .formatted(program.name(), expected, confirmed));
         }
         return round;
     }

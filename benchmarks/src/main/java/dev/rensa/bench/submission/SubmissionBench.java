@@ -117,8 +117,7 @@ public final class SubmissionBench {
         for (int batch = 0; batch < load.batches(); batch++) {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < load.batchSize(); i++) {
-                text.append(load.json(batch * load.batchSize() + i, prefix))
-                        .append('\n');
+                text.append(load.json(batch * load.batchSize() + i, prefix)).append('\n');
             }
             texts.add(text.toString());
         }

@@ -1,0 +1,122 @@
+package dev.rensa.bench.comparison;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.bench.load.Programs;
+import dev.rensa.bench.load.Requests;
+import dev.rensa.network.cluster.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/** A process that answers JSON-RPC 2.0 on a free port of loopback. */
+final class RpcProcess implements AutoCloseable {
+
+    /** For the start and for a call. Mining a whole round is the slowest call. */
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    private static final int OK = 200;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final URI url;
+    private final Map<String, String> headers;
+    private final Path log;
+    private final Process process;
+
+    /**
+     * Starts the process without waiting for it.
+     *
+     * @param headers of every request
+     * @param command the command line for a port
+     */
+    RpcProcess(Path directory, Map<String, String> headers, IntFunction<List<String>> command) {
+        int port = Programs.freePort();
+        this.url = URI.create("http://127.0.0.1:" + port + "/");
+        this.headers = headers;
+        this.log = directory.resolve("output.log");
+        try {
+            Files.createDirectories(directory);
+            this.process = new ProcessBuilder(command.apply(port))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until a method without parameters succeeds. */
+    void awaitReady(String method) {
+        Await.until(method + " is answered", BOUND, () -> "see " + log, () -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("the program ended with " + process.exitValue() + "; see " + log);
+            }
+            try {
+                call(method);
+                return true;
+            } catch (UncheckedIOException | IllegalStateException starting) {
+                return false;
+            }
+        });
+    }
+
+    /** Returns the result of a call, or throws its error as an {@link IllegalStateException}. */
+    JsonNode call(String method, Object... parameters) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url)
+                .timeout(BOUND)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json(method, List.of(parameters))));
+        headers.forEach(request::header);
+        try {
+            HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            JsonNode answer = JSON.readTree(response.body());
+            if (response.statusCode() != OK || answer.hasNonNull("error")) {
+                throw new IllegalStateException(method + " failed: " + response.statusCode() + " " + answer);
+            }
+            return answer.path("result");
+        } catch (IOException e) {
+            throw new UncheckedIOException(method + " failed; see " + log, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(method + " was interrupted", e);
+        }
+    }
+
+    /** One call for each transaction. Its result must be a string, the transaction's id. */
+    Requests submissions(String method, List<String> transactions) {
+        List<Requests.Post> posts = transactions.stream()
+                .map(transaction -> new Requests.Post(headers, json(method, List.of(transaction))))
+                .toList();
+        return new Requests(url, posts, OK, "\"result\":\"");
+    }
+
+    private static String json(String method, List<Object> parameters) {
+        return JSON.createObjectNode()
+                .put("jsonrpc", "2.0")
+                .put("id", 1)
+                .put("method", method)
+                .putPOJO("params", parameters)
+                .toString();
+    }
+
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    /** Kills the process, whose data nobody needs. */
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
