@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.node.chain.SignatureChecks;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
@@ -38,7 +39,9 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
      */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class);
+    private static final ThreadLocal<SignatureVerifier> VERIFIER = ThreadLocal.withInitial(SignatureVerifier::forOneThread);
+
+private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class);
 
     private final Predicate<Transaction> signatureHolds;
     private final Executor writer;
@@ -55,7 +58,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
 
     ParallelSignatureChecks(BlockHash network, Executor writer) {
         this(
-                transaction -> transaction.isSignedFor(network),
+                transaction -> transaction.isSignedFor(network, VERIFIER.get()),
                 writer,
                 Runtime.getRuntime().availableProcessors());
     }

@@ -51,7 +51,7 @@ public final class Schnorr {
         }
     }
 
-    private static void requireLength(String name, byte[] bytes) {
+    static void requireLength(String name, byte[] bytes) {
         if (bytes.length != MESSAGE_LENGTH) {
             throw new IllegalArgumentException("expected a " + name + " of 32 bytes, got " + bytes.length);
         }

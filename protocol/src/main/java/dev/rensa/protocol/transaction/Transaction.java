@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -194,8 +195,13 @@ public final class Transaction {
      * validation.
      */
     public boolean isSignedFor(BlockHash network) {
+        return isSignedFor(network, Schnorr::verify);
+    }
+
+    /** Checks the signature with the given verifier. */
+    public boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
         byte[] message = TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
-        return Schnorr.verify(body.sender(), message, signature());
+        return verifier.verify(body.sender(), message, signature());
     }
 
     @Override
