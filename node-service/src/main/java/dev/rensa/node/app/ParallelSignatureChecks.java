@@ -1,8 +1,8 @@
 package dev.rensa.node.app;
 
-import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.node.chain.SignatureChecks;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.SignatureVerifier;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.Queue;
@@ -30,6 +30,9 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
     /** About two milliseconds of work: long enough to be worth handing over, short enough to share a block evenly. */
     private static final int CHUNK = 64;
 
+    /** A short list is shared among the cores too, because clients wait for it. */
+    private static final int MIN_CHUNK = 8;
+
     /** 524,288 transactions: a few seconds of work, and more than blocks and submissions bring at once. */
     private static final int MAX_WAITING_CHUNKS = 8_192;
 
@@ -39,9 +42,10 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
      */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final ThreadLocal<SignatureVerifier> VERIFIER = ThreadLocal.withInitial(SignatureVerifier::forOneThread);
+    private static final ThreadLocal<SignatureVerifier> VERIFIER =
+            ThreadLocal.withInitial(SignatureVerifier::forOneThread);
 
-private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class);
+    private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class);
 
     private final Predicate<Transaction> signatureHolds;
     private final Executor writer;
@@ -102,16 +106,17 @@ private static final Logger LOG = Logger.getLogger(ParallelSignatureChecks.class
 
     private void check(List<Transaction> transactions, Consumer<boolean[]> whenDone, Queue<Runnable> lane) {
         boolean[] valid = new boolean[transactions.size()];
-        int chunks = Math.ceilDiv(valid.length, CHUNK);
+        int size = Math.clamp(Math.ceilDiv(valid.length, workers.getCorePoolSize()), MIN_CHUNK, CHUNK);
+        int chunks = Math.ceilDiv(valid.length, size);
         if (chunks == 0) {
             writer.execute(() -> whenDone.accept(valid));
             return;
         }
         boolean mayRepeat = System.nanoTime() - singlesNanos < QUIET_NANOS;
         AtomicInteger left = new AtomicInteger(chunks);
-        for (int start = 0; start < valid.length; start += CHUNK) {
+        for (int start = 0; start < valid.length; start += size) {
             int from = start;
-            int to = Math.min(start + CHUNK, valid.length);
+            int to = Math.min(start + size, valid.length);
             lane.add(() -> {
                 if (checkRange(transactions, valid, from, to, mayRepeat)
                         // The counter's memory effects publish what each worker wrote to the array.

@@ -153,11 +153,12 @@ final class SubmissionQueue implements Submissions {
     }
 
     private static void answer(List<Offer> batch, List<Admission> admissions) {
-        for (int i = 0; i < batch.size(); i++) {
-            Admission admission = admissions.get(i);
-            // Complete on another thread, so that the writer does not build the response.
-            batch.get(i).answer().completeAsync(() -> admission);
-        }
+        // Complete on another thread, so that the writer does not build the responses.
+        var _ = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < batch.size(); i++) {
+                batch.get(i).answer().complete(admissions.get(i));
+            }
+        });
     }
 
     private void enter(int count) {
