@@ -42,6 +42,18 @@ public final class JdbcTransferStore implements TransferStore {
     private static final String ENDED =
             " WHERE network = ? AND state IN ('failed', 'replaced', 'expired')" + " AND transaction_id IS NOT NULL";
 
+    /**
+     * Reads the first index entry at or after each key. With an equality condition and no statistics on a new wallet,
+     * the planner may choose {@code transfer_by_wallet} and read all of the wallet's transfers for each request.
+     */
+    private static final String BY_KEYS_IN_POSTGRESQL = "SELECT " + TransferRows.SELECTED + """
+         FROM (SELECT ?::bpchar, ?, unnest(?::varchar[])) AS asked (of_network, of_wallet, key),
+        LATERAL (SELECT * FROM transfer
+            WHERE (network, wallet_id, idempotency_key) >= (of_network, of_wallet, key) AND idempotency_key IS NOT NULL
+            ORDER BY network, wallet_id, idempotency_key LIMIT 1) AS nearest
+        WHERE network = of_network AND wallet_id = of_wallet AND idempotency_key = key
+        """;
+
     /** Keys per query, well below the limits of both databases. */
     private static final int MAX_ASKED = 500;
 
@@ -126,6 +138,16 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys) {
+        if (database.dialect() == Dialect.POSTGRESQL) {
+            return database.query(
+                    BY_KEYS_IN_POSTGRESQL,
+                    statement -> {
+                        statement.setString(1, network.toHex());
+                        statement.setString(2, wallet.value());
+                        statement.setObject(3, keys.stream().distinct().toArray(String[]::new));
+                    },
+                    TransferRows::read);
+        }
         List<Transfer> found = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += MAX_ASKED) {
             List<String> asked = keys.subList(from, Math.min(keys.size(), from + MAX_ASKED));
