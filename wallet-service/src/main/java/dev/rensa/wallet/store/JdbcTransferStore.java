@@ -335,7 +335,10 @@ public final class JdbcTransferStore implements TransferStore {
     void record(Connection connection, List<Transition> transitions) throws SQLException {
         List<TransferRows.Change> changes = TransferRows.changes(transitions);
         // Existing transfers are written first, because one may release a nonce that a new transfer uses.
-        update(connection, changes.stream().filter(change -> !change.isNew()).toList());
+        TransferUpdates.write(
+                connection,
+                database.dialect(),
+                changes.stream().filter(change -> !change.isNew()).toList());
         insert(connection, changes.stream().filter(TransferRows.Change::isNew).toList());
         for (Transition transition : transitions) {
             String approval = transition.approval();
@@ -364,23 +367,6 @@ public final class JdbcTransferStore implements TransferStore {
                 throw new RequestTakenException(e);
             }
             throw e;
-        }
-    }
-
-    private static void update(Connection connection, List<TransferRows.Change> changes) throws SQLException {
-        if (changes.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement update = connection.prepareStatement(TransferRows.UPDATE)) {
-            for (TransferRows.Change change : changes) {
-                TransferRows.setUpdate(update, change);
-                update.addBatch();
-            }
-            for (int changed : update.executeBatch()) {
-                if (changed == 0) {
-                    throw new SQLException("a transfer was changed by another writer: nothing was written");
-                }
-            }
         }
     }
 

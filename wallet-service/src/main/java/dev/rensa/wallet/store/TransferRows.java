@@ -81,8 +81,9 @@ final class TransferRows {
      *
      * @param firstVersion the version after the first of them
      * @param after the transfer after the last
+     * @param keepsTransaction whether none of them changed nonce or transaction
      */
-    record Change(int firstVersion, Transfer after) {
+    record Change(int firstVersion, Transfer after, boolean keepsTransaction) {
         /** Whether there is no row of it yet. */
         boolean isNew() {
             return firstVersion == 0;
@@ -95,7 +96,12 @@ final class TransferRows {
         for (Transition transition : transitions) {
             Transfer after = transition.after();
             Change earlier = changes.remove(after.id());
-            changes.put(after.id(), new Change(earlier == null ? after.version() : earlier.firstVersion(), after));
+            changes.put(
+                    after.id(),
+                    new Change(
+                            earlier == null ? after.version() : earlier.firstVersion(),
+                            after,
+                            transition.keepsTransaction() && (earlier == null || earlier.keepsTransaction())));
         }
         return List.copyOf(changes.values());
     }

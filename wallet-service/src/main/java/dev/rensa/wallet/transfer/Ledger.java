@@ -347,8 +347,8 @@ final class Ledger {
         open.remove(before);
         open.add(after);
         Transaction earlier = before.transaction();
-        uncommitted.add(new Transition(
-                after, actor, cause, earlier == null || earlier.equals(after.transaction()) ? null : earlier));
+        boolean same = Objects.equals(earlier, after.transaction());
+uncommitted.add(new Transition(after, actor, cause, same ? null : earlier, null, same && Objects.equals(before.nonce(), after.nonce())));
         return after;
     }
 

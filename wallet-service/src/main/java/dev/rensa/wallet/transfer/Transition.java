@@ -10,19 +10,27 @@ import org.jspecify.annotations.Nullable;
  * @param cause a sentence for the audit log, without secrets
  * @param superseded the transaction that another one stands in for from now on; it may be mined all the same
  * @param approval id of the approval that becomes the transfer with this step, if one does
+ * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
  */
 public record Transition(
         Transfer after,
         String actor,
         String cause,
         @Nullable Transaction superseded,
-        @Nullable String approval) {
+        @Nullable String approval,
+        boolean keepsTransaction) {
 
     /** The wallet itself: its lanes, its rounds, or what it saw of nodes and chain. */
     public static final String WALLET = "wallet";
 
     /** A client without a name. */
     public static final String CLIENT = "client";
+
+    /** Creates a step that may change every column. */
+    public Transition(
+            Transfer after, String actor, String cause, @Nullable Transaction superseded, @Nullable String approval) {
+        this(after, actor, cause, superseded, approval, false);
+    }
 
     /** Creates a step without an approval. Only the first step of an approved transfer has one. */
     Transition(Transfer after, String actor, String cause, @Nullable Transaction superseded) {
