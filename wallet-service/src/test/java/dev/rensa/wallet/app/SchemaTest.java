@@ -59,7 +59,8 @@ class SchemaTest {
                         Map.entry("V42__webhook_turns.sql", -1843562202),
                         Map.entry("V43__received_search.sql", -269473854),
                         Map.entry("V44__webhook_types.sql", -1303415878),
-                        Map.entry("V45__former_chain.sql", -2101570768));
+                        Map.entry("V45__former_chain.sql", -2101570768),
+                        Map.entry("V46__requested_transfers.sql", 865126442));
     }
 
     /** While replicas are replaced one by one, those of the released version go on reading and writing the new tables. */
