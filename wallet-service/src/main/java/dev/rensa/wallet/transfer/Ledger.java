@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -281,9 +282,11 @@ final class Ledger {
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
     List<Transfer> sign(List<Transfer> reserved) {
         List<Transfer> signed = new ArrayList<>(reserved.size());
+        Map<TransferId, Transaction> ready = signer.signAll(reserved);
         for (Transfer transfer : reserved) {
             try {
-                var transaction = signer.sign(transfer, transfer.order());
+                Transaction transaction = Objects.requireNonNullElseGet(
+                        ready.get(transfer.id()), () -> signer.sign(transfer, transfer.order()));
                 signed.add(step(transfer, transfer.signed(transaction, now()), "signed as " + transaction.id()));
             } catch (VaultLockedException e) {
                 // It keeps its nonce and is signed after the vault is unlocked.
@@ -348,7 +351,13 @@ final class Ledger {
         open.add(after);
         Transaction earlier = before.transaction();
         boolean same = Objects.equals(earlier, after.transaction());
-uncommitted.add(new Transition(after, actor, cause, same ? null : earlier, null, same && Objects.equals(before.nonce(), after.nonce())));
+        uncommitted.add(new Transition(
+                after,
+                actor,
+                cause,
+                same ? null : earlier,
+                null,
+                same && Objects.equals(before.nonce(), after.nonce())));
         return after;
     }
 

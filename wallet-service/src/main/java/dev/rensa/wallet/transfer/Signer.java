@@ -6,7 +6,10 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.key.Wallets;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Turns a transfer that has its nonce into the transaction that pays it. */
 public final class Signer {
@@ -30,5 +33,18 @@ public final class Signer {
         try (PrivateKey key = wallets.signingKey(transfer.wallet(), transfer.account(), transfer.sender())) {
             return body.sign(key, transfer.network(), auxiliary);
         }
+    }
+
+    /** Signs on all cores. The result omits transfers whose key is unavailable; {@link #sign} reports the reason. */
+    Map<TransferId, Transaction> signAll(List<Transfer> transfers) {
+        Map<TransferId, Transaction> signed = new ConcurrentHashMap<>();
+        transfers.parallelStream().forEach(transfer -> {
+            try {
+                signed.put(transfer.id(), sign(transfer, transfer.order()));
+            } catch (RuntimeException e) {
+                // The caller signs this transfer again, and handles the failure.
+            }
+        });
+        return signed;
     }
 }
