@@ -1,16 +1,17 @@
 package dev.rensa.network.cluster;
 
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.File;
 import java.io.IOException;
-import java.util.Locale;
-import java.util.stream.Stream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The form in which a service runs. The variable {@code RENSA_PACKAGING} selects it for tests and benchmarks. */
 public enum Packaging {
     /** The jar that Maven builds. */
@@ -40,13 +41,17 @@ public enum Packaging {
         List<String> command = new ArrayList<>(this == NATIVE ? nativeProgram(module) : java(jvmOptions));
         settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
         Path cache = target.resolve("app.aot");
-        command.addAll(switch (this) {
-            case JVM -> List.of("-jar", target.resolve("quarkus-app/quarkus-run.jar").toString());
-            case RECORDING -> onClassPath(module, "-XX:AOTCacheOutput=" + cache);
-            // In this mode the JVM refuses a missing or outdated cache instead of running without it.
-            case CACHE -> onClassPath(module, "-XX:AOTMode=on", "-XX:AOTCache=" + cache);
-            case NATIVE -> List.of();
-        });
+        command.addAll(
+                switch (this) {
+                    case JVM ->
+                        List.of(
+                                "-jar",
+                                target.resolve("quarkus-app/quarkus-run.jar").toString());
+                    case RECORDING -> onClassPath(module, "-XX:AOTCacheOutput=" + cache);
+                    // In this mode the JVM refuses a missing or outdated cache instead of running without it.
+                    case CACHE -> onClassPath(module, "-XX:AOTMode=on", "-XX:AOTCache=" + cache);
+                    case NATIVE -> List.of();
+                });
         return command;
     }
 
@@ -63,6 +68,9 @@ public enum Packaging {
                 HEAP,
                 "-XX:+UseSerialGC",
                 "-XX:+UseCompactObjectHeaders",
+                "-XX:FreqInlineSize=100",
+                "-XX:InlineSmallCode=1000",
+                "-XX:MaxInlineLevel=8",
                 "--enable-native-access=ALL-UNNAMED"));
         command.addAll(options);
         return command;
@@ -93,7 +101,10 @@ public enum Packaging {
 
     private static List<String> files(Path folder, String suffix) {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.map(Path::toString).filter(file -> file.endsWith(suffix)).sorted().toList();
+            return files.map(Path::toString)
+                    .filter(file -> file.endsWith(suffix))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
