@@ -18,7 +18,8 @@ build_native_artifact() {
 build_sources() {
     local module=$1
     shift
-    find "$root/pom.xml" "$root"/{protocol,service-base,"$module"}/{pom.xml,src/main} "$@" -print | head -n 1
+    find "$root/pom.xml" "$root"/{protocol,service-base,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
+        "$@" -print | head -n 1
 }
 
 # Maven leaves an artifact alone whose inputs only look newer, so the last successful build counts beside its date. Folders count
@@ -87,7 +88,7 @@ build_forget_deleted() {
 build_left_over() {
     [ -d "$2" ] || return 0
     (cd "$2" && find . -type f ! -name '*.class' -print) | while read -r file; do
-        if [ ! -e "$1/$file" ]; then
+        if [ ! -e "$1/$file" ] && [ ! -e "$root/service-base/src/pages/$file" ]; then
             printf '%s' "$file"
             break
         fi

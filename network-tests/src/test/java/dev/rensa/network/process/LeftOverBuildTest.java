@@ -64,6 +64,8 @@ class LeftOverBuildTest {
         put(sources, MIGRATIONS + "/V1__kept.sql");
         put(built, MIGRATIONS + "/V1__kept.sql");
         put(built, "dev/rensa/wallet/Made.class");
+        put(checkout, "service-base/src/pages/theme.css");
+        put(built, "theme.css");
 
         var outcome = rensa.run("up");
 
@@ -75,6 +77,7 @@ class LeftOverBuildTest {
     void shouldNoticeADeletedFileThoughNothingIsNewer() throws IOException {
         Path template = put(sources, "templates/gone.html");
         put(checkout, "pom.xml");
+        put(checkout, "service-base/src/pages/theme.css");
         for (String module : List.of(
                 "protocol", "service-base", "node-service", "wallet-service", "explorer-service", "network-tests")) {
             put(checkout, module + "/pom.xml");
