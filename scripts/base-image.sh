@@ -88,6 +88,8 @@ base_image_describe() {
     digest=$(jdk_sha256 "$1/layer.tar")
     printf '{"architecture":"%s","os":"linux","created":"1970-01-01T00:00:00Z","config":{"Env":["PATH=/usr/bin:/bin","JAVA_HOME=/opt/java"]},' \
         "$architecture" >"$1/config.json"
+    # Podman builds on an image only if its history lists each layer.
+    printf '"history":[{"created":"1970-01-01T00:00:00Z"}],' >>"$1/config.json"
     printf '"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}' "$digest" >>"$1/config.json"
     printf '[{"Config":"config.json","RepoTags":["rensa/base:own"],"Layers":["layer.tar"]}]' >"$1/manifest.json"
 }

@@ -2,14 +2,14 @@
 
 function row(path, value) {
     gsub(/\|/, "\\|", value)
-    printf "| `%s` | %s | %s |\n", path, (value == "" ? "" : "`" value "`"), description
+    printf "| `%s` | %s | %s |\n", path, (value == "" || value ~ /^<pre>/ ? value : "`" value "`"), description
     description = ""
 }
 
-# A default that goes over several lines is written in one, as YAML's flow style.
+# A default of several lines keeps its line breaks and its indentation.
 function flush() {
     if (open == "") return
-    row(open, block)
+    row(open, block == "" ? "" : "<pre>" block "</pre>")
     open = ""
     block = ""
 }
@@ -32,7 +32,7 @@ BEGIN { print "| value | default | description |\n|---|---|---|" }
     depth = RLENGTH / 2
     line = substr($0, RLENGTH + 1)
     if (open != "" && depth > open_depth) {
-        block = block (block == "" ? "" : " ") line
+        block = block (block == "" ? "" : "<br>") substr($0, 2 * open_depth + 3)
         next
     }
     flush()

@@ -10,19 +10,18 @@ cluster_test() {
         || fail "Set RENSA_CLUSTER_LOAD to a command that loads an image archive, such as 'kind load image-archive'."
     ! kubetools_find || export PATH=$PATH:$kubetools
     kubectl get nodes >/dev/null || fail "The cluster of $KUBECONFIG does not respond."
-    local service released=$home/released/$CLUSTER_RELEASED
+    local released=$home/released/$CLUSTER_RELEASED
     jdk_use
     images_program
+    if [ "${1:-}" = --native ]; then
+        cluster_test_native "${@:2}"
+        return
+    fi
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --aot
     cluster_build_released "$released"
     cluster_build_postgresql
-    for service in node wallet explorer; do
-        cluster_load "rensa/$service:$CLUSTER_TAG"
-        cluster_load "rensa/$service:$CLUSTER_RELEASED"
-    done
-    cluster_load "rensa/test-postgresql:$CLUSTER_TAG"
-    build_maven --batch-mode --no-transfer-progress -pl network-tests -am verify -Dquarkus.build.skip -Dspotless.check.skip \
-        -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false '-Dit.test=Cluster*IT' -Dfailsafe.failIfNoSpecifiedTests=false \
+    cluster_load rensa/{node,wallet,explorer}:{"$CLUSTER_TAG","$CLUSTER_RELEASED"} "rensa/test-postgresql:$CLUSTER_TAG"
+    build_test_packaged 'Cluster*IT' \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
         "-Dcluster.released.chart=$released/helm/rensa" "$@"
 }
@@ -54,12 +53,24 @@ cluster_build_postgresql() {
     rm -rf "$work"
 }
 
+# One archive holds all images, so that their common layers are copied once.
 cluster_load() {
-    local archive=$home/images.tar
+    local image archive=$home/images.tar save=(save)
+    [ "$container_program" = docker ] || save+=(--multi-image-archive)
+    for image in "$@"; do
+        "$container_program" tag "$image" "docker.io/$image"
+    done
     rm -f "$archive"
     # The command has arguments of its own.
     # shellcheck disable=SC2086
-    "$container_program" tag "$1" "docker.io/$1" && "$container_program" save --output "$archive" "docker.io/$1" \
-        && $RENSA_CLUSTER_LOAD "$archive" || fail "$1 could not be loaded into the cluster."
+    "$container_program" "${save[@]}" --output "$archive" "${@/#/docker.io/}" && $RENSA_CLUSTER_LOAD "$archive" \
+        || fail "The images could not be loaded into the cluster."
     rm -f "$archive"
+}
+
+# Runs ClusterIT on the native images.
+cluster_test_native() {
+    RENSA_TAG=$CLUSTER_TAG-native images_build --own-base --native
+    cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG-native"
+    build_test_packaged ClusterIT "-Dcluster.tag=$CLUSTER_TAG-native" -Dcluster.values=native "$@"
 }

@@ -45,7 +45,8 @@ images_build() {
     case $form in
         jvm) images_build_jvm "${services[@]/%/-service}" ;;
         aot)
-            # The recording needs a whole network and its load, whichever services get a cache.
+            # The recording needs a whole network and its load, so all three images are built.
+            services=(node wallet explorer)
             images_build_jvm node-service wallet-service explorer-service network-tests
             image_cache_add "${services[@]}"
             ;;

@@ -11,6 +11,8 @@ native_command() {
             *) fail "Usage: ./rensa native [node] [wallet] [explorer]" ;;
         esac
     done
+    [ -n "${GRAALVM_HOME:-}" ] || [ "$(uname -s)" = Linux ] \
+        || fail "Set GRAALVM_HOME to GraalVM 25. A program that is built in a container runs only on Linux."
     [ $# -gt 0 ] || set -- node wallet explorer
     jdk_use
     build_prepare
@@ -45,6 +47,11 @@ native_images() {
     local service options=(--quiet)
     [ -z "${GRAALVM_HOME:-}" ] || [ "$(uname -s)" = Linux ] \
         || fail "Images need programs for Linux. Unset GRAALVM_HOME, so that they are built in a container."
+    for service in "$@"; do
+        # A program that was built for macOS must not be reused.
+        head -c 4 "$(build_native_artifact "$service")" 2>/dev/null | grep -aq ELF \
+            || rm -f "$(build_native_artifact "$service")"
+    done
     native_build "$@"
     ! images_revision >/dev/null || options+=(--label "org.opencontainers.image.revision=$(images_revision)")
     if [ "$own_base" = yes ]; then

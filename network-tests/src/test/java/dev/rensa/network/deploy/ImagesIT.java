@@ -72,7 +72,8 @@ class ImagesIT {
     @AfterAll
     static void removeImages() {
         if (engine != null) {
-            Stream.concat(SERVICES.stream().map(ImagesIT::image), Stream.of("rensa/node:" + CACHED_TAG))
+            SERVICES.stream()
+                    .flatMap(service -> Stream.of(image(service), "rensa/" + service + ":" + CACHED_TAG))
                     .forEach(image -> engine.call("rmi", "--force", image, "docker.io/" + image));
         }
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The release {@code rensa} in a namespace. */
 final class Installation {
 
-    static final Path CHART = Namespace.ROOT.resolve("helm/rensa");
+    static final Path CHART = Namespace.ROOT.resolve(System.getProperty("cluster.chart", "helm/rensa"));
     static final String PODS = "app.kubernetes.io/component in (node,wallet,explorer)";
     static final String NODES = "app.kubernetes.io/component=node";
     static final String KEY = UUID.randomUUID().toString();
@@ -30,7 +30,12 @@ final class Installation {
 
     /** Installs or upgrades to this checkout's chart and images, and waits until all pods are ready. */
     void install(String... arguments) {
-        install(CHART, Namespace.TAG, arguments);
+        Stream<String> values = Stream.ofNullable(System.getProperty("cluster.values"))
+                .map(name -> "--values=" + CHART.resolve("ci/" + name + "-values.yaml"));
+        install(
+                CHART,
+                Namespace.TAG,
+                Stream.concat(values, Stream.of(arguments)).toArray(String[]::new));
     }
 
     void install(Path chart, String tag, String... arguments) {

@@ -1,0 +1,15 @@
+# The images of ./rensa images --native. They ignore jvmOptions, and their heap is half of the memory limit.
+image:
+  tag: 0.1.0-SNAPSHOT-native
+node:
+  resources:
+    requests:
+      memory: 160Mi
+wallet:
+  resources:
+    requests:
+      memory: 128Mi
+explorer:
+  resources:
+    requests:
+      memory: 128Mi
