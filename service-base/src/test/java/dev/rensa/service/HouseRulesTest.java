@@ -11,12 +11,19 @@ class HouseRulesTest extends PackageRules {
         super(
                 "dev.rensa.service",
                 Map.of(
-                        "origin", Set.of(),
-                        "description", Set.of(),
-                        "database", Set.of(),
-                        "node", Set.of(),
-                        "limit", Set.of(),
-"nativeimage", Set.of(),
-                        "loop", Set.of()));
+                        "origin",
+                        Set.of(),
+                        "description",
+                        Set.of(),
+                        "database",
+                        Set.of(),
+                        "node",
+                        Set.of(),
+                        "limit",
+                        Set.of(),
+                        "nativeimage",
+                        Set.of(),
+                        "loop",
+                        Set.of()));
     }
 }

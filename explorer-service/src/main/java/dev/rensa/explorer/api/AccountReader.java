@@ -72,7 +72,8 @@ public class AccountReader {
         if (!PLACE.matcher(after).matches()) {
             throw ProblemException.badRequest(
                     "invalid-height",
-                    "after must be the `next` value of the previous page, which is a whole number, not " + Inputs.quote(after) + ".");
+                    "after must be the `next` value of the previous page, which is a whole number, not "
+                            + Inputs.quote(after) + ".");
         }
         return Long.parseLong(after);
     }

@@ -101,6 +101,7 @@ class ChainBytes {
         TransactionId id = Inputs.transactionId(idText);
         Optional<IndexedTransaction> found = queries.transaction(id);
         return found.orElseThrow(() -> ProblemException.notFound(
-                "not-mined", "No block of the canonical chain holds a transaction " + id + "; it may still be pending."));
+                "not-mined",
+                "No block of the canonical chain holds a transaction " + id + "; it may still be pending."));
     }
 }

@@ -201,7 +201,8 @@ public class ChainReader {
                 .filter(transaction -> transaction.concerns(key))
                 .orElseThrow(() -> ProblemException.notFound(
                         "unknown-transaction",
-                        "Transaction " + id + ", the page cursor, is not in this account's history; a reorganisation may have undone "
+                        "Transaction " + id
+                                + ", the page cursor, is not in this account's history; a reorganisation may have undone "
                                 + "it. Begin at the first page."));
     }
 

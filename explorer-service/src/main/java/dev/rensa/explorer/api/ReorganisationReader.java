@@ -35,7 +35,8 @@ public class ReorganisationReader {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest("invalid-cursor", "after must be the `next` value of the previous page.");
+                throw ProblemException.badRequest(
+                        "invalid-cursor", "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             node = cursor.group(2);

@@ -90,7 +90,8 @@ public class ReplayResource {
         long begin = from == null ? Math.max(0, end - HOUR_MILLIS) : Inputs.whole("from", from, 0, LAST_MILLIS);
         if (begin > end) {
             throw ProblemException.badRequest(
-                    "out-of-range", "from must be between 0 and `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
+                    "out-of-range",
+                    "from must be between 0 and `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
         }
         BlockHash network = chain.cursor().network();
         Optional<PublishedEvent> start = after == null ? history.keyframe(network, begin) : Optional.empty();
@@ -99,7 +100,8 @@ public class ReplayResource {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest("invalid-cursor", "after must be the `next` value of the previous page.");
+                throw ProblemException.badRequest(
+                        "invalid-cursor", "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));

@@ -47,7 +47,8 @@ public class StoryResource {
     @GET
     public StoryView story() {
         return book.view()
-                .orElseThrow(() -> ProblemException.notFound("no-story", "No story has been started since the explorer started."));
+                .orElseThrow(() ->
+                        ProblemException.notFound("no-story", "No story has been started since the explorer started."));
     }
 
     /** Creates a story without running a step. An administrative call. */

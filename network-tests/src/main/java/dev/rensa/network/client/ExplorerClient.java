@@ -1,8 +1,8 @@
 package dev.rensa.network.client;
 
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The explorer, asked over HTTP. */

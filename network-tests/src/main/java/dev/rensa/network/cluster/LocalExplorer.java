@@ -66,17 +66,17 @@ public final class LocalExplorer implements LocalService, AutoCloseable {
     /** Starts the process without waiting for it. */
     public void start() {
         start(Packaging.selected());
-}
+    }
 
-@Override
-public ServiceProcess start(Packaging packaging) {
-process = ServiceProcess.start(name, log, packaging.command("explorer-service", List.of(), settings));
-return running();
+    @Override
+    public ServiceProcess start(Packaging packaging) {
+        process = ServiceProcess.start(name, log, packaging.command("explorer-service", List.of(), settings));
+        return running();
     }
 
     /** Waits until the readiness probe answers 200: it has its database and a node. */
     @Override
-public void awaitReady() {
+    public void awaitReady() {
         running().awaitReady(managementPort, READY_BOUND);
     }
 

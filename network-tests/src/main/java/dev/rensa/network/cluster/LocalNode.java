@@ -50,12 +50,12 @@ public final class LocalNode implements LocalService {
     /** Starts the process with further options for its JVM. */
     public void start(List<String> jvmOptions) {
         process = ServiceProcess.start(name, log, Packaging.selected().command("node-service", jvmOptions, settings));
-}
+    }
 
-@Override
-public ServiceProcess start(Packaging packaging) {
-process = ServiceProcess.start(name, log, packaging.command("node-service", List.of(), settings));
-return running();
+    @Override
+    public ServiceProcess start(Packaging packaging) {
+        process = ServiceProcess.start(name, log, packaging.command("node-service", List.of(), settings));
+        return running();
     }
 
     @Override

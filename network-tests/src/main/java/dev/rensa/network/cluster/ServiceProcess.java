@@ -1,6 +1,5 @@
 package dev.rensa.network.cluster;
 
-import java.util.stream.Stream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One packaged Quarkus service as a process, its output in a file. */
 public final class ServiceProcess {
@@ -56,11 +56,11 @@ public final class ServiceProcess {
             List<String> jvmOptions,
             Map<String, String> settings) {
         List<String> command = new ArrayList<>(launcher);
-command.addAll(Packaging.selected().command(module, jvmOptions, settings));
-return start(name, log, command);
-}
+        command.addAll(Packaging.selected().command(module, jvmOptions, settings));
+        return start(name, log, command);
+    }
 
-static ServiceProcess start(String name, Path log, List<String> command) {
+    static ServiceProcess start(String name, Path log, List<String> command) {
         try {
             Files.createDirectories(log.getParent());
             Process process = new ProcessBuilder(command)

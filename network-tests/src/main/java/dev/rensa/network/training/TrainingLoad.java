@@ -1,25 +1,26 @@
 package dev.rensa.network.training;
 
-import java.util.UUID;
-import dev.rensa.network.cluster.FundedAccount;
-import dev.rensa.protocol.api.TransactionRequest;
-import java.net.URI;
 import dev.rensa.network.client.ExplorerClient;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.address.Address;
-import java.time.Duration;
-import dev.rensa.network.client.WalletClient;
 import dev.rensa.network.client.NodeClient;
-import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import java.util.concurrent.ExecutorService;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.List;
-import dev.rensa.protocol.transaction.Transaction;
-import java.util.stream.Stream;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
+import dev.rensa.network.client.WalletClient;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.TransactionRequest;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Uses the busy paths of a development network, so that AOT caches contain their classes and method profiles (JEP 515).
  * Both nodes receive transfers and mine, so that each also relays and validates the other's.
@@ -39,7 +40,8 @@ public final class TrainingLoad {
     private final List<NodeClient> nodes;
     private final WalletClient wallet;
     private final ExplorerClient explorer;
-    private final List<FundedAccount> senders = IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
+    private final List<FundedAccount> senders =
+            IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
     private final FundedAccount recipient = new FundedAccount(SENDERS);
 
     /** The nodes must be connected, and mine only on request. */
@@ -65,6 +67,7 @@ public final class TrainingLoad {
         long coin = Amount.ofCoins(1).mon();
         senders.forEach(sender -> wallet.drip(address(sender), coin));
         wallet.drip(payer.address(), coin);
+        // The faucet pays in the order of its requests, so the senders have their coins by then.
         mineUntil(0, payer.address(), coin);
         for (int round = 1; round <= ROUNDS; round++) {
             try (ExecutorService threads = Executors.newFixedThreadPool(SENDERS)) {
@@ -75,7 +78,8 @@ public final class TrainingLoad {
             }
             long paid = (long) round * SENDERS * (SINGLES_PER_SENDER + PAYMENTS_PER_SENDER + 2 * BATCH);
             mineUntil(round % 2, address(recipient), paid);
-            List.of("/", "/blocks", "/mempool", "/tree", "/address/" + payer.address()).forEach(explorer::page);
+            List.of("/", "/blocks", "/mempool", "/tree", "/address/" + payer.address())
+                    .forEach(explorer::page);
             List.of("/api/blocks", "/api/nodes", "/api/tree").forEach(explorer::get);
         }
     }
@@ -84,7 +88,8 @@ public final class TrainingLoad {
         for (int i = 0; i < SINGLES_PER_SENDER; i++) {
             nodes.getFirst().submit(TransactionRequest.of(transfer(sender), GENESIS.addressPrefix()));
         }
-        nodes.forEach(node -> node.submit(Stream.generate(() -> transfer(sender)).limit(BATCH).toList()));
+        nodes.forEach(node ->
+                node.submit(Stream.generate(() -> transfer(sender)).limit(BATCH).toList()));
         for (int i = 0; i < PAYMENTS_PER_SENDER; i++) {
             wallet.transfer(payer, address(recipient), 1, 1, UUID.randomUUID().toString());
         }

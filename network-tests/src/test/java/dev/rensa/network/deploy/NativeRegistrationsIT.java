@@ -39,8 +39,11 @@ class NativeRegistrationsIT {
             Pattern.compile("\\x00((?:org/rocksdb|fr/acinq|java)/[A-Za-z0-9/$]*[A-Z][A-Za-z0-9/$]*)\\x00");
 
     /** What opens native code or randomness as soon as its class is touched. */
-    private static final Set<String> NOT_WHILE_BUILDING =
-            Set.of("java.security.SecureRandom", "java.net.InetAddress", "fr.acinq.secp256k1.Secp256k1", "org.rocksdb.RocksObject");
+    private static final Set<String> NOT_WHILE_BUILDING = Set.of(
+            "java.security.SecureRandom",
+            "java.net.InetAddress",
+            "fr.acinq.secp256k1.Secp256k1",
+            "org.rocksdb.RocksObject");
 
     @ParameterizedTest
     @ValueSource(strings = {"librocksdbjni-linux64.so", "librocksdbjni-linux-aarch64.so"})

@@ -78,8 +78,14 @@ class BlockViews {
             Transaction transaction = block.transactions().get(i);
             views.add(
                     canonical
-                            ? TransactionView.ofMined(transaction, prefix, 
-                                            block.hash(), block.height(), i, confirmations, validators.isPresent())
+                            ? TransactionView.ofMined(
+                                    transaction,
+                                    prefix,
+                                    block.hash(),
+                                    block.height(),
+                                    i,
+                                    confirmations,
+                                    validators.isPresent())
                             : TransactionViews.abandoned(transaction, prefix));
         }
         return views;

@@ -70,12 +70,14 @@ public class TransactionResource implements TransactionApi {
     private Optional<TransactionView> mined(TransactionId id) {
         return chain.position(id)
                 .flatMap(position -> chain.block(position.block())
-                        .map(block -> TransactionView.ofMined(block.transactions().get(position.index()), prefix(), 
-                                        position.block(),
-                                        position.height(),
-                                        position.index(),
-                                        Math.max(1, chain.head().height() - position.height() + 1),
-                                        validators.isPresent())));
+                        .map(block -> TransactionView.ofMined(
+                                block.transactions().get(position.index()),
+                                prefix(),
+                                position.block(),
+                                position.height(),
+                                position.index(),
+                                Math.max(1, chain.head().height() - position.height() + 1),
+                                validators.isPresent())));
     }
 
     private String prefix() {

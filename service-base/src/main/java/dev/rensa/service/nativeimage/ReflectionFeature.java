@@ -1,16 +1,16 @@
 package dev.rensa.service.nativeimage;
 
-import java.nio.file.Files;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.regex.Matcher;
-import java.util.List;
-import java.io.UncheckedIOException;
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonDeserializer;
-import java.nio.file.Path;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.annotation.Annotation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.graalvm.nativeimage.hosted.Feature;

@@ -104,10 +104,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "403", description = "same-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
-    @APIResponse(
-            responseCode = "422",
-            description = "insufficient-funds, "
-                    + PolicyRefusalException.LIMIT_CODES)
+    @APIResponse(responseCode = "422", description = "insufficient-funds, " + PolicyRefusalException.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     public PolicyViews.ApprovalView approve(
             @PathParam("approvalId") String approvalId,

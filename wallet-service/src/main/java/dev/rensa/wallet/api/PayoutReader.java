@@ -54,8 +54,7 @@ final class PayoutReader {
         }
 
         private static Line wrong(long textLine, String problem) {
-            return new Line(
-                    Requests.NewTransfer.of(null, null, null), textLine, problem);
+            return new Line(Requests.NewTransfer.of(null, null, null), textLine, problem);
         }
     }
 

@@ -343,7 +343,10 @@ class BackupStoryTest {
         former.wallets().watch("watched", List.of(WATCHED));
         new JdbcContactStore(database).put(new Contact("Aiko", RECIPIENT, "pays on Fridays", 1));
         WalletId wallet = payer.wallet();
-        new JdbcPolicyStore(database).save(wallet.value(), Policy.NONE.withMaxDay(MUCH).withApprovalAbove(1000L).withRecipients(Set.of(RECIPIENT)));
+        new JdbcPolicyStore(database)
+                .save(
+                        wallet.value(),
+                        Policy.NONE.withMaxDay(MUCH).withApprovalAbove(1000L).withRecipients(Set.of(RECIPIENT)));
         new JdbcPolicyStore(database).count("c".repeat(64), wallet.value(), 5, MUCH, 2, 0);
         new JdbcApprovalStore(database)
                 .add(

@@ -53,8 +53,19 @@ class JdbcPolicyStoreTest {
     void shouldKeepAPolicyAndReplaceIt() {
         assertThat(store.find("till")).isEmpty();
 
-        store.save("till", Policy.NONE.withMaxTransfer(1L).withMaxDay(2L).withApprovalAbove(3L).withRecipients(Set.of(KEY)));
-        assertThat(store.find("till")).contains(Policy.NONE.withMaxTransfer(1L).withMaxDay(2L).withApprovalAbove(3L).withRecipients(Set.of(KEY)));
+        store.save(
+                "till",
+                Policy.NONE
+                        .withMaxTransfer(1L)
+                        .withMaxDay(2L)
+                        .withApprovalAbove(3L)
+                        .withRecipients(Set.of(KEY)));
+        assertThat(store.find("till"))
+                .contains(Policy.NONE
+                        .withMaxTransfer(1L)
+                        .withMaxDay(2L)
+                        .withApprovalAbove(3L)
+                        .withRecipients(Set.of(KEY)));
 
         store.save("till", Policy.NONE);
         assertThat(store.find("till")).contains(Policy.NONE);

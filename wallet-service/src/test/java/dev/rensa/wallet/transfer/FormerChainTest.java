@@ -162,9 +162,7 @@ class FormerChainTest {
     }
 
     private Payouts.Accepted payOut(String key) {
-        List<Order> orders = List.of(
-                Order.of(RECIPIENT, Amount.ofMon(1)),
-                Order.of(RECIPIENT, Amount.ofMon(2)));
+        List<Order> orders = List.of(Order.of(RECIPIENT, Amount.ofMon(1)), Order.of(RECIPIENT, Amount.ofMon(2)));
         return WriterReplies.await(bench.payAll(faucet, orders, key));
     }
 

@@ -126,7 +126,10 @@ class NonceGapFillerTest {
     }
 
     private Transfer pay(String key, Amount fee, long validUntil) {
-        return bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(5)).withFee(fee).withValidUntil(validUntil), key)
+        return bench.pay(
+                        faucet,
+                        Order.of(RECIPIENT, Amount.ofMon(5)).withFee(fee).withValidUntil(validUntil),
+                        key)
                 .join()
                 .transfer();
     }

@@ -40,7 +40,8 @@ class RejectedRowTest {
             suspension.suspend();
             for (int i = 0; i < 40; i++) {
                 String memo = i == 20 ? "\0" : "memo";
-                answers.add(bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(1)).withMemo(memo), "key-" + i));
+                answers.add(
+                        bench.pay(faucet, Order.of(RECIPIENT, Amount.ofMon(1)).withMemo(memo), "key-" + i));
             }
             suspension.resume();
 
