@@ -47,7 +47,7 @@ class MadeFromChartTest {
                 .forEachRemaining(name -> assertThat(readme).contains("| `node." + name));
         assertThat(readme)
                 .contains(
-                        "| `networkPolicy.monitoring` | `- namespaceSelector: matchLabels: kubernetes.io/metadata.name: monitoring` |");
+                        "| `networkPolicy.monitoring` | <pre>- namespaceSelector:<br>    matchLabels:<br>      kubernetes.io/metadata.name: monitoring</pre> |");
     }
 
     @ParameterizedTest
