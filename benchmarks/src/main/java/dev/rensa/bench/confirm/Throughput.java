@@ -152,12 +152,12 @@ public final class Throughput {
                 feed.get(1, TimeUnit.MINUTES);
             }
         } catch (ExecutionException | TimeoutException | CancellationException e) {
-            throw new IllegalStateException("a feed of transfers ended before its time: " + e.getMessage(), e);
+            throw new IllegalStateException("the load generator stopped early: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (!watches.stream().allMatch(TipWatch::isAlive)) {
-            throw new IllegalStateException("a node does not tell its status any more; its log says why");
+            throw new IllegalStateException("a node no longer answers status requests; its log says why");
         }
     }
 

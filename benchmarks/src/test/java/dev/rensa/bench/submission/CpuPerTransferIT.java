@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CpuPerTransferIT {
 
-    private static final double MAX_CHECKS_PACKED = 2.0;
-    private static final double MAX_CHECKS_SINGLE = 4.5;
+    private static final double MAX_CHECKS_PACKED = 1.8;
+    private static final double MAX_CHECKS_SINGLE = 3.2;
 
     private static final int BATCHES = 8;
     private static final int BATCH_SIZE = 1_000;

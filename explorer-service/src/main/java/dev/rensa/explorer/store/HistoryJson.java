@@ -59,7 +59,7 @@ final class HistoryJson {
             }
             return stamps;
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a row of stamps cannot be read", e);
+            throw new IllegalStateException("could not parse a stored history", e);
         }
     }
 

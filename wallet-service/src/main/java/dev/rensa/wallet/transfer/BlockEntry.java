@@ -102,7 +102,7 @@ final class BlockEntry {
         }
         LOG.log(
                 System.Logger.Level.WARNING,
-                "transfer {0} had ended as {1} and is mined at height {2} after all",
+                "transfer {0} was marked as {1}, but it was mined at height {2}",
                 ended.id(),
                 ended.state().code(),
                 block.height());
