@@ -8,8 +8,8 @@ node:
 wallet:
   resources:
     requests:
-      memory: 128Mi
+      memory: 160Mi
 explorer:
   resources:
     requests:
-      memory: 128Mi
+      memory: 160Mi
