@@ -18,10 +18,17 @@ cluster_test() {
         return
     fi
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --aot
-    cluster_build_released "$released"
     cluster_build_postgresql
-    cluster_load rensa/{node,wallet,explorer}:{"$CLUSTER_TAG","$CLUSTER_RELEASED"} "rensa/test-postgresql:$CLUSTER_TAG"
-    build_test_packaged 'Cluster*IT' \
+    local tests='Cluster*IT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
+    if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
+        cluster_build_released "$released"
+        images+=(rensa/{node,wallet,explorer}:"$CLUSTER_RELEASED")
+    else
+        say "ClusterUpgradeIT is skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
+        tests=ClusterIT,ClusterExamplesIT
+    fi
+    cluster_load "${images[@]}"
+    build_test_packaged "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
         "-Dcluster.released.chart=$released/helm/rensa" "$@"
 }
@@ -29,7 +36,7 @@ cluster_test() {
 # The released version builds its images with its own script, once.
 cluster_build_released() {
     [ -d "$1/helm" ] || { mkdir -p "$1" && git -C "$root" archive "$CLUSTER_RELEASED" | tar --extract --directory "$1"; } \
-        || fail "This checkout lacks the released commit $CLUSTER_RELEASED. Fetch it with git fetch --unshallow."
+        || fail "The released commit $CLUSTER_RELEASED could not be unpacked."
     "$container_program" image inspect "rensa/explorer:$CLUSTER_RELEASED" >/dev/null 2>&1 \
         || RENSA_HOME=$1/.rensa RENSA_TAG=$CLUSTER_RELEASED MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
             "$1/rensa" images --own-base
