@@ -3,7 +3,6 @@ package dev.rensa.bench.load;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.network.cluster.FundedAccount;
-import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -11,7 +10,6 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -86,22 +84,7 @@ public final class SignedLoad {
 
     /** One transfer as the JSON of a request, with addresses of this prefix. */
     public String json(int number, String prefix) {
-        return write(request(transfer(number), prefix));
-    }
-
-    private static TransactionRequest request(byte[] bytes, String prefix) {
-        Transaction transfer = Transaction.decode(bytes);
-        return new TransactionRequest(
-                null,
-                HexFormat.of().toHexDigits(transfer.networkId()),
-                new Address(prefix, transfer.sender()).toString(),
-                transfer.nonce(),
-                new Address(prefix, transfer.recipient()).toString(),
-                transfer.amount().mon(),
-                transfer.fee().mon(),
-                null,
-                null,
-                transfer.signature().toHex());
+        return write(TransactionRequest.of(Transaction.decode(transfer(number)), prefix));
     }
 
     private static String write(TransactionRequest request) {
