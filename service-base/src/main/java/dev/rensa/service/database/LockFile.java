@@ -7,12 +7,19 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Reserves an SQLite database for one process. Keep a reference to it, or garbage collection releases the lock. */
 public final class LockFile implements Closeable {
 
     private static final System.Logger LOG = System.getLogger(LockFile.class.getName());
+
+    /** Longer than a service needs to stop. Kubernetes starts the successor of a deleted pod while that pod stops. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private final Path file;
     private @Nullable FileLock held;
@@ -21,8 +28,32 @@ public final class LockFile implements Closeable {
         this.file = file;
     }
 
-    /** Locks the file until this is closed or the process ends. Returns false if another process holds the lock. */
+    /** Locks the file until this is closed or the process ends. Returns false if another process keeps it for 30 s. */
     public boolean tryLock() throws IOException {
+        return tryLock(PATIENCE);
+    }
+
+    boolean tryLock(Duration patience) throws IOException {
+        if (lockIfFree()) {
+            return true;
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Another process has locked {0}. Waiting up to {1} s for it to stop",
+                file,
+                patience.toSeconds());
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < patience.toNanos()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            if (lockIfFree()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean lockIfFree() throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock taken = channel.tryLock();
