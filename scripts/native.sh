@@ -1,7 +1,7 @@
 # Builds the services as native programs and images, and tests them.
 
 # The tests that start services as processes, and together use most of their features.
-NATIVE_TESTS=DemoIT,QuorumDemoIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT
+NATIVE_TESTS=DemoIT,QuorumDemoIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT,StopWithoutNodeIT
 
 native_command() {
     local service

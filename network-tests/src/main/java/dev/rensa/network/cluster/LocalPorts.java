@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Free TCP ports on loopback. */
-final class LocalPorts {
+public final class LocalPorts {
 
     /** The system may offer a port again while its service has not started yet, or is killed. */
     private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
@@ -18,7 +18,7 @@ final class LocalPorts {
     private LocalPorts() {}
 
     /** Ports that were free a moment ago. This process never gets the same one twice. */
-    static List<Integer> free(int count) {
+    public static List<Integer> free(int count) {
         return Stream.generate(LocalPorts::any).filter(GIVEN::add).limit(count).toList();
     }
 
