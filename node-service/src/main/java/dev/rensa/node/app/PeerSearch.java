@@ -27,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +61,14 @@ final class PeerSearch implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
     private final FirstPeer firstPeer;
 
-    /** Both belong to the thread of the schedule. */
+    /** Whether no peer has sent addresses since this node last had no peer. */
+    private final AtomicBoolean joining = new AtomicBoolean(true);
+
+    /** These three belong to the thread of the schedule. */
     private final SearchPauses pauses;
 
     private @Nullable Future<?> next;
+    private boolean repeat;
 
     private volatile boolean active;
 
@@ -184,11 +189,20 @@ final class PeerSearch implements AutoCloseable {
         if (discovery.isComplete()) {
             firstPeer.searched();
         }
-        if (isConnected()) {
+        if (repeat) {
+            runOrRepeat();
+        } else if (isConnected()) {
             pauses.reset();
         } else if (next == null || next.isDone()) {
+            joining.set(true);
             next = schedule.schedule(this::run, pauses.next(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Searches now, or after the search that is in progress. */
+    private void runOrRepeat() {
+        repeat = discovery.isRunning();
+        run();
     }
 
     private boolean isConnected() {
@@ -214,9 +228,13 @@ final class PeerSearch implements AutoCloseable {
         return discovery.candidates();
     }
 
+    /** A node that joins dials the first addresses at once. Later ones wait, so peers cannot cause constant searches. */
     void learned(PeerInfo by, List<PeerAddress> addresses) {
         if (exchangeEnabled) {
             exchange.learned(by, addresses);
+            if (!addresses.isEmpty() && joining.getAndSet(false)) {
+                schedule.execute(this::runOrRepeat);
+            }
         }
     }
 

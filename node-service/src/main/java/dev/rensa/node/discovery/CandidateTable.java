@@ -43,6 +43,9 @@ final class CandidateTable {
     /** The sources whose addresses come from other nodes or may be outdated. */
     private static final Set<String> UNSURE = Set.of("exchange", "remembered");
 
+    private static final Set<RejectionReason> SILENCE =
+            Set.of(RejectionReason.UNREACHABLE, RejectionReason.TIMED_OUT, RejectionReason.SHUTTING_DOWN);
+
     private final long intervalMillis;
     private final RandomGenerator random;
     /** Least recently reported first. */
@@ -69,8 +72,18 @@ final class CandidateTable {
         Entry seen(String by, long nowMillis) {
             // An address from the operator's sources counts as theirs, even if another source reported it first.
             String better = UNSURE.contains(source) ? by : source;
-            return new Entry(
-                    better, nowMillis, dialing, nodeKey, rejection, lastAttemptMillis, refusals, nextAttemptMillis);
+            long next = isConfirmedBy(by) ? nowMillis : nextAttemptMillis;
+            return new Entry(better, nowMillis, dialing, nodeKey, rejection, lastAttemptMillis, refusals, next);
+        }
+
+        /** Whether a report of that source ends the backoff, because the operator's addresses have none for silence. */
+        boolean isConfirmedBy(String by) {
+            return UNSURE.contains(source)
+                    && !UNSURE.contains(by)
+                    && rejection
+                            .map(Rejection::reason)
+                            .filter(SILENCE::contains)
+                            .isPresent();
         }
 
         Entry dialled(long nowMillis) {
@@ -150,11 +163,11 @@ final class CandidateTable {
         return true;
     }
 
-    /** Whether the address is in backoff. */
-    synchronized boolean isAtRest(PeerAddress address, Connected connected, long nowMillis) {
+    /** Whether the source can omit the address, because it is connected or in backoff. */
+    synchronized boolean isAtRest(PeerAddress address, String source, Connected connected, long nowMillis) {
         Entry entry = entries.get(address);
         return connected.byAddress().containsKey(address)
-                || (entry != null && !isDue(address, entry, connected, nowMillis));
+                || (entry != null && !entry.isConfirmedBy(source) && !isDue(address, entry, connected, nowMillis));
     }
 
     /**

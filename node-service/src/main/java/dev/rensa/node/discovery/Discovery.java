@@ -161,7 +161,7 @@ public final class Discovery {
 
     private CompletableFuture<Void> look(CandidateSource source) {
         Connected connected = connected();
-        Predicate<PeerAddress> atRest = address -> table.isAtRest(address, connected, clock.millis());
+        Predicate<PeerAddress> atRest = address -> table.isAtRest(address, source.name(), connected, clock.millis());
         CompletionStage<List<PeerAddress>> answer;
         try {
             answer = source.find(atRest);
