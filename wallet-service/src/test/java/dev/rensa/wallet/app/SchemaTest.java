@@ -24,12 +24,11 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteDataSource;
 
 class SchemaTest {
-
-    /** The last migration of the last release. */
-    private static final String RELEASED = "44";
 
     @TempDir
     Path directory;
@@ -64,9 +63,10 @@ class SchemaTest {
     }
 
     /** While replicas are replaced one by one, those of the released version go on reading and writing the new tables. */
-    @Test
-    void shouldTakeNothingFromTheReleasedVersion() throws SQLException {
-        flyway().target(RELEASED).load().migrate();
+    @ParameterizedTest
+    @ValueSource(strings = {"44", "46"})
+    void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
+        flyway().target(lastReleasedMigration).load().migrate();
         Map<String, String> before = columns();
 
         flyway().load().migrate();
