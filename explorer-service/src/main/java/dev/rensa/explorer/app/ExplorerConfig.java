@@ -23,6 +23,9 @@ public interface ExplorerConfig {
      */
     Optional<List<String>> dnsNames();
 
+    /** Further names in the same form. They are used only while no other address answers. */
+    Optional<List<String>> fallbackDnsNames();
+
     /** Directory of the SQLite file, created if it is missing. Only one explorer may use it. */
     Path dataDir();
 

@@ -113,6 +113,14 @@ class Lifecycle {
         watch.get().lookForNodes();
     }
 
+    /** An explorer without a node is not ready, so it does not wait for the interval. */
+    @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
+    void lookForAnyNode() {
+        if (!watch.get().hasAnswers()) {
+            watch.get().lookForNodes();
+        }
+    }
+
     @Scheduled(
             every = "${rensa.explorer.poll-interval:1s}",
             concurrentExecution = ConcurrentExecution.SKIP,

@@ -334,6 +334,7 @@ class Wiring {
                         "rensa.explorer",
                         config.nodes().orElse(List.of()),
                         config.dnsNames().orElse(List.of()),
+                        config.fallbackDnsNames().orElse(List.of()),
                         InetAddress::getAllByName),
                 directory,
                 url -> new RestNodeClient(url, config.connectTimeout(), config.answerTimeout()),

@@ -81,6 +81,21 @@ public final class NodeDirectory {
         return Optional.ofNullable(known).map(Entry::view);
     }
 
+    /** Whether the node is listed at this view's address. Its other addresses would report everything a second time. */
+    synchronized boolean isListed(NodeView view) {
+        Entry known = byIdentity.get(view.identity());
+        return known != null && known.view().url().equals(view.url());
+    }
+
+    /** Lists a reachable node at the view's address, if it is listed at {@code from} now. */
+    synchronized void move(URI from, NodeView view, NodeClient client) {
+        Entry known = byIdentity.get(view.identity());
+        if (known != null && known.view().url().equals(from) && known.view().reachable() && view.reachable()) {
+            byIdentity.put(
+                    view.identity(), new Entry(view.knownSince(known.view().firstSeenMillis()), client));
+        }
+    }
+
     /** Notes that an address is followed no more. */
     synchronized void release(URI url, String reason) {
         byIdentity.remove(url.toString());

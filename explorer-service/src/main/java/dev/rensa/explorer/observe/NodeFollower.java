@@ -8,6 +8,7 @@ import dev.rensa.protocol.api.NodeEvent.PeerChanged;
 import dev.rensa.protocol.api.NodeEvent.Reorganisation;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.api.NodeEvent.ValidatorChanged;
+import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeTroubleException;
 import java.net.URI;
 import java.util.List;
@@ -38,6 +39,8 @@ final class NodeFollower implements AutoCloseable {
     /** Written under {@link #polling}, read by the events' thread too. */
     private volatile NodeView view;
 
+    private volatile Contact lastContact = Contact.NOT_ASKED;
+
     NodeFollower(
             NodeClient client,
             EventStreams eventStreams,
@@ -64,6 +67,15 @@ final class NodeFollower implements AutoCloseable {
         return client.url();
     }
 
+    Contact lastContact() {
+        return lastContact;
+    }
+
+    /** Takes the place of another address of the same node, so that the node stays reachable when that one is dropped. */
+    void takeOver(URI dropped) {
+        directory.move(dropped, view, client);
+    }
+
     /** Schedules a poll. Calls before it starts are combined into one. */
     void requestPoll() {
         if (!closed.get() && pollWaits.compareAndSet(false, true)) {
@@ -86,15 +98,26 @@ final class NodeFollower implements AutoCloseable {
             }
             NodeView previous = view;
             view = ask(previous);
-            NodeView elsewhere = directory.record(view, client).orElse(null);
+            lastContact = view.reachable() ? Contact.ANSWERED : Contact.FAILED;
+            NodeView elsewhere;
+            // The address may have been released during the request. Recording it then would list it for ever.
+            synchronized (this) {
+                if (closed.get()) {
+                    return;
+                }
+                elsewhere = directory.record(view, client).orElse(null);
+            }
             if (view.reachable()) {
                 boolean sameNode =
                         previous.reported() != null && previous.identity().equals(view.identity());
-                listener.seen(view, sameNode ? previous : elsewhere, client);
+                boolean moved = elsewhere != null && !elsewhere.url().equals(url());
+                if (directory.isListed(view)) {
+                    listener.seen(view, sameNode && !moved ? previous : elsewhere, client);
+                }
                 streams.forEach(stream -> stream.openIfDue(clock.getAsLong()));
             } else {
                 streams.forEach(StreamReader::stop);
-                if (previous.reachable()) {
+                if (previous.reachable() && directory.isListed(view)) {
                     listener.lost(view);
                 }
             }
@@ -121,6 +144,9 @@ final class NodeFollower implements AutoCloseable {
     }
 
     private void heard(NodeEvent event) {
+        if (!directory.isListed(view)) {
+            return;
+        }
         switch (event) {
             case BlockConnected block -> {
                 listener.blockConnected(view, block);
@@ -140,7 +166,9 @@ final class NodeFollower implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.set(true);
+        synchronized (this) {
+            closed.set(true);
+        }
         streams.forEach(StreamReader::stop);
         client.close();
     }

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.observe;
 
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.node.NodeSources.Contact;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class NodeWatch implements AutoCloseable {
             return;
         }
         try {
-            Set<URI> wanted = sources.addresses();
+            Set<URI> wanted = sources.addresses(this::lastContact);
             for (URI url : List.copyOf(followers.keySet())) {
                 if (!wanted.contains(url)) {
                     leave(url);
@@ -69,6 +70,11 @@ public final class NodeWatch implements AutoCloseable {
         }
     }
 
+    /** Whether any node answered its last poll. */
+    public boolean hasAnswers() {
+        return followers.values().stream().anyMatch(follower -> follower.lastContact() == Contact.ANSWERED);
+    }
+
     /** Asks every node for its status, each on its own thread. */
     public void pollAll() {
         followers.values().forEach(NodeFollower::requestPoll);
@@ -79,6 +85,11 @@ public final class NodeWatch implements AutoCloseable {
         return sources.troubles();
     }
 
+    private Contact lastContact(URI url) {
+        NodeFollower follower = followers.get(url);
+        return follower == null ? Contact.NOT_ASKED : follower.lastContact();
+    }
+
     private NodeFollower follow(URI url) {
         return new NodeFollower(clients.apply(url), eventStreams.apply(url), directory, listener, executor, clock);
     }
@@ -87,6 +98,7 @@ public final class NodeWatch implements AutoCloseable {
         NodeFollower follower = followers.remove(url);
         if (follower != null) {
             follower.close();
+            followers.values().forEach(other -> other.takeOver(url));
             directory.release(url, "its address is no longer listed, neither in the configuration nor by DNS");
         }
     }

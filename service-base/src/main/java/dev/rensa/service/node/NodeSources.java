@@ -5,12 +5,16 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a service looks for nodes: a static list, and names of which every A and AAAA record is a node. Names are
@@ -27,27 +31,48 @@ public final class NodeSources {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
+    /** The result of the last request to an address. */
+    public enum Contact {
+        NOT_ASKED,
+        ANSWERED,
+        FAILED
+    }
+
     private static final System.Logger LOG = System.getLogger(NodeSources.class.getName());
 
     private final List<URI> fixed;
     private final List<HostPort> names;
+    private final List<HostPort> fallbackNames;
     private final Resolver resolver;
     private final Map<HostPort, List<URI>> lastGood = new HashMap<>();
     private final Map<String, String> troubles = new ConcurrentHashMap<>();
 
-    private record HostPort(String host, int port) {}
+    private boolean fallingBack;
+
+    private record HostPort(String host, int port) {
+        String text() {
+            return host + ":" + port;
+        }
+    }
 
     /**
      * Sources to ask.
      *
-     * @param settings prefix of the settings {@code nodes} and {@code dns-names}, which messages name
+     * @param settings prefix of the settings that messages name
      * @param fixed base addresses of nodes, http or https
      * @param dnsNames host:port, where the port is that of the nodes' REST
-     * @throws IllegalArgumentException if one is neither; the message names it
+     * @param fallbackDnsNames host:port too, used from when all other addresses have failed until one answers
+     * @throws IllegalArgumentException if one is invalid; the message names it
      */
-    public NodeSources(String settings, List<URI> fixed, List<String> dnsNames, Resolver resolver) {
+    public NodeSources(
+            String settings, List<URI> fixed, List<String> dnsNames, List<String> fallbackDnsNames, Resolver resolver) {
         this.fixed = fixed.stream().map(url -> requireBase(settings, url)).toList();
-        this.names = dnsNames.stream().map(name -> parse(settings, name)).toList();
+        this.names = dnsNames.stream()
+                .map(name -> parse(settings + ".dns-names", name))
+                .toList();
+        this.fallbackNames = fallbackDnsNames.stream()
+                .map(name -> parse(settings + ".fallback-dns-names", name))
+                .toList();
         this.resolver = resolver;
     }
 
@@ -57,14 +82,22 @@ public final class NodeSources {
     }
 
     /** Every address, each once. A name that does not resolve at the moment keeps the addresses it had. May block. */
-    public Set<URI> addresses() {
-        Set<URI> addresses = new LinkedHashSet<>(fixed);
-        for (HostPort name : names) {
-            addresses.addAll(resolve(name));
+    public Set<URI> addresses(Function<URI, Contact> lastContact) {
+        Set<URI> addresses = withNames(fixed, names);
+        List<Contact> contacts = addresses.stream().map(lastContact).toList();
+        fallingBack = !contacts.contains(Contact.ANSWERED) && (fallingBack || !contacts.contains(Contact.NOT_ASKED));
+        if (fallingBack) {
+            return withNames(addresses, fallbackNames);
         }
-        return addresses.size() <= MAX_ADDRESSES
-                ? addresses
-                : new LinkedHashSet<>(addresses.stream().limit(MAX_ADDRESSES).toList());
+        fallbackNames.forEach(name -> troubles.remove(name.text()));
+        return addresses;
+    }
+
+    private Set<URI> withNames(Collection<URI> known, List<HostPort> more) {
+        return Stream.concat(known.stream(), more.stream().flatMap(name -> resolve(name).stream()))
+                .distinct()
+                .limit(MAX_ADDRESSES)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** The names that did not resolve last time, each with a message why. */
@@ -73,7 +106,7 @@ public final class NodeSources {
     }
 
     private List<URI> resolve(HostPort name) {
-        String key = name.host() + ":" + name.port();
+        String key = name.text();
         try {
             List<URI> addresses = Arrays.stream(resolver.resolve(name.host()))
                     .map(address -> toBase(address, name.port()))
@@ -106,7 +139,7 @@ public final class NodeSources {
         return url;
     }
 
-    private static HostPort parse(String settings, String name) {
+    private static HostPort parse(String setting, String name) {
         int colon = name.lastIndexOf(':');
         try {
             int port = Integer.parseInt(name.substring(colon + 1));
@@ -116,7 +149,7 @@ public final class NodeSources {
             return new HostPort(name.substring(0, colon), port);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    settings + ".dns-names: `" + name
+                    setting + ": `" + name
                             + "` is not host:port; expected a value such as rensa-node.default.svc.cluster.local:8080",
                     e);
         }

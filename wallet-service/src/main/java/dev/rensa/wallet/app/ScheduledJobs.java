@@ -44,12 +44,21 @@ class ScheduledJobs {
             every = "${rensa.wallet.discovery-interval:5s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void findNodes() {
-        finder.find();
+        finder.find(nodes::lastContact);
     }
 
     @Scheduled(every = "${rensa.wallet.health-interval:2s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void lookAtNodes() {
         nodes.refresh();
+    }
+
+    /** A wallet without a node cannot pay, so it does not wait for the two intervals. */
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void findAnyNode() {
+        if (nodes.usable().isEmpty()) {
+            finder.find(nodes::lastContact);
+            nodes.refresh();
+        }
     }
 
     @Scheduled(every = "${rensa.wallet.track-interval:1s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)

@@ -25,6 +25,9 @@ public interface WalletConfig {
      */
     Optional<List<String>> dnsNames();
 
+    /** Further names in the same form. They are used only while no other address answers. */
+    Optional<List<String>> fallbackDnsNames();
+
     /** Interval between DNS lookups, at least 1 s. */
     @WithDefault("5s")
     Duration discoveryInterval();

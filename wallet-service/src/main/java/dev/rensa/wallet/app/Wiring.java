@@ -171,7 +171,12 @@ class Wiring {
         List<String> names = config.dnsNames().orElse(List.of());
         List<URI> fixed = config.nodes().orElse(names.isEmpty() ? List.of(LOCAL_NODE) : List.of());
         return new NodeFinder(
-                new NodeSources("rensa.wallet", fixed, names, InetAddress::getAllByName),
+                new NodeSources(
+                        "rensa.wallet",
+                        fixed,
+                        names,
+                        config.fallbackDnsNames().orElse(List.of()),
+                        InetAddress::getAllByName),
                 url -> new HttpNode(url, config.connectTimeout(), config.requestTimeout()),
                 clock);
     }

@@ -1,8 +1,10 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.node.NodeSources.Contact;
 import java.net.URI;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Keeps a client for every address that the sources name. {@link #find()} is for one thread, {@link #nodes()} for all. */
+/** Keeps a client for every address that the sources name. Thread-safe. */
 public final class NodeFinder {
 
     /** How long an address stays in use after no source lists it, because a request may be in flight. */
@@ -34,8 +36,12 @@ public final class NodeFinder {
     }
 
     /** Asks the sources. May block for as long as the system's resolver waits. */
-    public void find() {
-        take(sources.addresses());
+    public synchronized void find(Function<Node, Contact> lastContact) {
+        Set<URI> named = sources.addresses(address -> {
+            Found known = found.get(address);
+            return known == null ? Contact.NOT_ASKED : lastContact.apply(known.node());
+        });
+        take(named);
         long now = clock.millis();
         found.values().removeIf(each -> {
             boolean gone = now - each.namedMillis() > KEEP_MILLIS;
@@ -44,7 +50,11 @@ public final class NodeFinder {
             }
             return gone;
         });
-        nodes = found.values().stream().map(Found::node).toList();
+        // Of two addresses of one node the first is used. It must not be the one that is about to be dropped.
+        nodes = found.entrySet().stream()
+                .sorted(Comparator.comparing(each -> !named.contains(each.getKey())))
+                .map(each -> each.getValue().node())
+                .toList();
     }
 
     /** The nodes known now, at most one per address. */

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.service.node.NodeSources.Contact;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All known nodes and their health. Requests go to nodes that respond, are on the right network, and follow the branch
- * with the most work. Thread-safe, but only one thread may call {@link #refresh()}.
+ * with the most work. Thread-safe.
  */
 public final class Nodes {
 
@@ -54,7 +55,7 @@ public final class Nodes {
     }
 
     /** Looks at every node at once; returns when the slowest has answered or timed out. */
-    public void refresh() {
+    public synchronized void refresh() {
         List<Node> nodes = source.get();
         List<NodeRanking.Look> seen = inParallel(nodes, node -> new NodeRanking.Look(node, look(node)));
         List<NodeRanking.Look> answered = seen.stream()
@@ -103,6 +104,15 @@ public final class Nodes {
         return Optional.of(new ChainReader(
                 usable.getFirst(),
                 Stream.concat(usable.stream().skip(1), behind).toList()));
+    }
+
+    /** The result of the last request to a node. */
+    public Contact lastContact(Node node) {
+        NodeHealth known = health.get(node.url());
+        if (known == null) {
+            return Contact.NOT_ASKED;
+        }
+        return known.state() == NodeState.UNREACHABLE ? Contact.FAILED : Contact.ANSWERED;
     }
 
     /** What is known of every node, those of the configuration first. */

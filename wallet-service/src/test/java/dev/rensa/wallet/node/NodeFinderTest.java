@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.service.node.NodeSources;
+import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestClock;
@@ -31,7 +32,7 @@ class NodeFinderTest {
         NodeFinder finder = finder("nodes:8080");
         assertThat(urls(finder)).containsExactly("http://seed:8080");
 
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         assertThat(urls(finder))
                 .containsExactly("http://seed:8080", "http://10.0.0.1:8080", "http://[fd00:0:0:0:0:0:0:2]:8080");
@@ -40,13 +41,13 @@ class NodeFinderTest {
     @Test
     void shouldResolveAfreshEachTimeAndForgetAfterAWhileWhatIsNoLongerNamed() {
         NodeFinder finder = finder("nodes:8080");
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         addresses = List.of("10.0.0.9");
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
         assertThat(urls(finder)).contains("http://10.0.0.1:8080", "http://10.0.0.9:8080");
         clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         assertThat(urls(finder)).containsExactly("http://seed:8080", "http://10.0.0.9:8080");
         assertThat(made.get("http://10.0.0.1:8080").isClosed()).isTrue();
@@ -56,11 +57,11 @@ class NodeFinderTest {
     @Test
     void shouldKeepTheAddressesWhileTheNameDoesNotResolve() {
         NodeFinder finder = finder("nodes:8080");
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         addresses = List.of();
         clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         assertThat(finder.nodes()).hasSize(3);
     }
@@ -70,7 +71,7 @@ class NodeFinderTest {
         addresses = IntStream.range(0, 200).mapToObj(i -> "10.0.1." + i).toList();
         NodeFinder finder = finder("nodes:8080");
 
-        finder.find();
+        finder.find(_ -> Contact.ANSWERED);
 
         assertThat(finder.nodes()).hasSize(NodeSources.MAX_ADDRESSES);
     }
@@ -78,14 +79,41 @@ class NodeFinderTest {
     @Test
     void shouldNameASettingThatCannotBeRead() {
         assertThatThrownBy(() -> finder("nodes")).hasMessageContaining("rensa.wallet.dns-names: `nodes`");
-        assertThatThrownBy(() ->
-                        new NodeSources("rensa.wallet", List.of(URI.create("node-1:8080")), List.of(), this::resolve))
+        assertThatThrownBy(() -> new NodeSources(
+                        "rensa.wallet", List.of(URI.create("node-1:8080")), List.of(), List.of(), this::resolve))
                 .hasMessageContaining("rensa.wallet.nodes: `node-1:8080`");
+    }
+
+    @Test
+    void shouldPreferANamedAddressToTheFallbackBeforeItDropsTheFallback() {
+        NodeSources.Resolver resolver =
+                host -> host.equals("nodes") ? resolve(host) : new InetAddress[] {InetAddress.ofLiteral("10.96.0.7")};
+        NodeFinder finder = new NodeFinder(
+                new NodeSources("rensa.wallet", List.of(), List.of("nodes:8080"), List.of("seed:8080"), resolver),
+                this::make,
+                clock);
+        Nodes nodes = new Nodes(finder::nodes, new NodesPolicy(false, null), clock);
+        addresses = List.of();
+        finder.find(nodes::lastContact);
+        nodes.refresh();
+        assertThat(nodes.usable()).extracting(Node::url).containsExactly("http://10.96.0.7:8080");
+
+        addresses = List.of("10.0.0.1");
+        finder.find(nodes::lastContact);
+        nodes.refresh();
+        finder.find(nodes::lastContact);
+        assertThat(urls(finder)).containsExactly("http://10.0.0.1:8080", "http://10.96.0.7:8080");
+
+        clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
+        finder.find(nodes::lastContact);
+        assertThat(urls(finder)).containsExactly("http://10.0.0.1:8080");
     }
 
     private NodeFinder finder(String name) {
         return new NodeFinder(
-                new NodeSources("rensa.wallet", List.of(SEED), List.of(name), this::resolve), this::make, clock);
+                new NodeSources("rensa.wallet", List.of(SEED), List.of(name), List.of(), this::resolve),
+                this::make,
+                clock);
     }
 
     private Node make(URI url) {
