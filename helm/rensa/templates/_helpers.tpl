@@ -35,6 +35,35 @@ helm.sh/chart: {{ printf "%s-%s" .root.Chart.Name .root.Chart.Version | replace 
 {{ include "rensa.fullname" . }}-peers
 {{- end }}
 
+{{- define "rensa.seedName" -}}
+{{ include "rensa.fullname" . }}-seed
+{{- end }}
+
+{{/*
+The seed for a wallet or an explorer, unless the user names the nodes. It is a variable, because older images refuse a file with
+this setting. Takes (dict "root" $ "component" "wallet" "values" .Values.wallet).
+*/}}
+{{- define "rensa.seedEnv" -}}
+{{- $named := false }}
+{{- range $setting := list "dns-names" "fallback-dns-names" }}
+{{- $key := printf "rensa.%s.%s" $.component $setting }}
+{{- if not (kindIs "invalid" (index (default dict $.values.config) $key)) }}{{ $named = true }}{{ end }}
+{{- range $.values.extraEnv }}{{ if eq .name (regexReplaceAll "[.-]" $key "_" | upper) }}{{ $named = true }}{{ end }}{{ end }}
+{{- end }}
+{{- if not $named -}}
+- name: RENSA_{{ upper .component }}_FALLBACK_DNS_NAMES
+  value: {{ include "rensa.seedName" .root }}:8080
+{{- end }}
+{{- end }}
+
+{{/* Lets a pod serve until Services have moved its clients to other pods. */}}
+{{- define "rensa.drain" -}}
+lifecycle:
+  preStop:
+    sleep:
+      seconds: 5
+{{- end }}
+
 {{- define "rensa.serviceAccountName" -}}
 {{- if .Values.serviceAccount.create }}
 {{- default (include "rensa.fullname" .) .Values.serviceAccount.name }}
@@ -151,9 +180,9 @@ readinessProbe:
   httpGet:
     path: /q/health/ready
     port: management
-  periodSeconds: 2
+  periodSeconds: 1
   timeoutSeconds: 3
-  failureThreshold: 7
+  failureThreshold: 14
 # Patient, and independent of other pods: a restart helps only a process that hangs.
 livenessProbe:
   httpGet:

@@ -44,7 +44,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      # 5 s until services stop using the pod, and enough time for running requests.
+      # Enough time to drain the pod and to finish running requests.
       terminationGracePeriodSeconds: 30
       containers:
         - name: explorer
@@ -61,6 +61,8 @@ spec:
             - name: management
               containerPort: 9000
           env:
+            - name: RENSA_EXPLORER_FALLBACK_DNS_NAMES
+              value: rensa-seed:8080
             - name: SMALLRYE_CONFIG_LOCATIONS
               value: /etc/rensa/config/application.properties
             - name: JAVA_TOOL_OPTIONS
@@ -78,9 +80,9 @@ spec:
             httpGet:
               path: /q/health/ready
               port: management
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 7
+            failureThreshold: 14
           # Patient, and independent of other pods: a restart helps only a process that hangs.
           livenessProbe:
             httpGet:
@@ -89,10 +91,6 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: 5
           resources:
             limits:
               memory: 768Mi

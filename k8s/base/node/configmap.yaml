@@ -12,12 +12,13 @@ metadata:
     app.kubernetes.io/managed-by: kustomize
 data:
   application.properties: |
+    chart.dns-names.rensa-node-0=_peer._tcp.rensa-peers
     quarkus.http.host=0.0.0.0
     quarkus.http.port=8080
     quarkus.management.host=0.0.0.0
     quarkus.management.port=9000
     rensa.data-dir=/var/lib/rensa
-    rensa.discovery.dns.names=_peer._tcp.rensa-peers
+    rensa.discovery.dns.names=${chart.dns-names.${rensa.name}:_peer._tcp.rensa-peers,rensa-seed}
     rensa.mining.enabled=true
     rensa.mining.max-hashes-per-second=20000
     rensa.mining.mode=continuous

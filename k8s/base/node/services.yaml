@@ -33,6 +33,35 @@ spec:
       targetPort: management
       appProtocol: http
 ---
+# A fixed address of the first node. Pods meet there while DNS caches still hold old pod addresses, or none.
+apiVersion: v1
+kind: Service
+metadata:
+  name: rensa-seed
+  labels:
+    app.kubernetes.io/name: rensa
+    app.kubernetes.io/instance: rensa
+    app.kubernetes.io/component: node
+    app.kubernetes.io/part-of: rensa
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/managed-by: kustomize
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: rensa
+    app.kubernetes.io/instance: rensa
+    app.kubernetes.io/component: node
+    apps.kubernetes.io/pod-index: "0"
+  ports:
+    - name: peer
+      port: 7400
+      targetPort: peer
+      appProtocol: tcp
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: http
+---
 # For clients. It includes only nodes that have caught up.
 apiVersion: v1
 kind: Service

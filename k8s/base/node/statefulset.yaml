@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/version: "0.1.0-SNAPSHOT"
         app.kubernetes.io/managed-by: kustomize
       annotations:
-        checksum/config: 84afe64682a5ef20d5f76d6d11a8afe1a6e0be0efd591fec08b3e32d3e324344
+        checksum/config: c907128239cfc90ff73babc9113fa66bf03f98d60f7753365863a55a7192abf4
         checksum/genesis: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855
     spec:
       serviceAccountName: rensa
@@ -98,9 +98,9 @@ spec:
             httpGet:
               path: /q/health/ready
               port: management
-            periodSeconds: 2
+            periodSeconds: 1
             timeoutSeconds: 3
-            failureThreshold: 7
+            failureThreshold: 14
           # Patient, and independent of other pods: a restart helps only a process that hangs.
           livenessProbe:
             httpGet:

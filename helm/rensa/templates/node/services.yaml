@@ -25,6 +25,28 @@ spec:
       targetPort: management
       appProtocol: http
 ---
+# A fixed address of the first node. Pods meet there while DNS caches still hold old pod addresses, or none.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "rensa.seedName" . }}
+  labels:
+    {{- include "rensa.labels" (dict "root" $ "component" "node") | nindent 4 }}
+spec:
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 4 }}
+    apps.kubernetes.io/pod-index: "0"
+  ports:
+    - name: peer
+      port: 7400
+      targetPort: peer
+      appProtocol: tcp
+    - name: http
+      port: 8080
+      targetPort: http
+      appProtocol: http
+---
 # For clients. It includes only nodes that have caught up.
 apiVersion: v1
 kind: Service

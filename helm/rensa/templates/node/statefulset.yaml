@@ -83,10 +83,7 @@ spec:
             {{- toYaml . | nindent 12 }}
           {{- end }}
           {{- include "rensa.probes" (dict "minutes" 15 "reason" "Long enough to recover a damaged store.") | nindent 10 }}
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: 5
+          {{- include "rensa.drain" . | nindent 10 }}
           resources:
             {{- toYaml .Values.node.resources | nindent 12 }}
           volumeMounts:

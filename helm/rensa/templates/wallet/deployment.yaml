@@ -28,7 +28,7 @@ spec:
     spec:
       {{- include "rensa.podBase" (dict "root" $ "values" .Values.wallet) | nindent 6 }}
       {{- include "rensa.spread" (dict "root" $ "component" "wallet" "values" .Values.wallet) | nindent 6 }}
-      # 5 s until services stop using the pod, and enough time for running requests.
+      # Enough time to drain the pod and to finish running requests.
       terminationGracePeriodSeconds: 30
       containers:
         - name: wallet
@@ -50,16 +50,17 @@ spec:
                   key: {{ $.Values.wallet.admin.key }}
             {{- end }}
             {{- include "rensa.postgresqlEnv" (dict "component" "wallet" "values" .Values.wallet) | nindent 12 }}
+            {{- include "rensa.seedEnv" (dict "root" $ "component" "wallet" "values" .Values.wallet) | nindent 12 }}
             {{- include "rensa.env" .Values.wallet | nindent 12 }}
           {{- with .Values.wallet.extraEnvFrom }}
           envFrom:
             {{- toYaml . | nindent 12 }}
           {{- end }}
           {{- include "rensa.probes" (dict "minutes" 60 "reason" "Long enough to migrate a large database, which an end would begin again.") | nindent 10 }}
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: 5
+          {{- /* With SQLite no other pod can take the clients, and the successor waits for this one. */}}
+          {{- if .Values.wallet.postgresql.enabled }}
+          {{- include "rensa.drain" . | nindent 10 }}
+          {{- end }}
           resources:
             {{- toYaml .Values.wallet.resources | nindent 12 }}
           volumeMounts:

@@ -92,7 +92,10 @@ class ChartHabitsTest {
             assertThat(patience).as("%s, seconds to start in", object).isGreaterThanOrEqualTo(180);
 
             int drain = container.at("/lifecycle/preStop/sleep/seconds").asInt();
-            assertThat(drain).isPositive();
+            // A pod that is replaced by Recreate has no other pod to which its clients could move.
+            assertThat(drain > 0)
+                    .as("%s drains", object)
+                    .isNotEqualTo(object.at("/spec/strategy/type").asText().equals("Recreate"));
             // A node ends within ten seconds of SIGTERM.
             assertThat(object.pod().at("/spec/terminationGracePeriodSeconds").asInt())
                     .isGreaterThanOrEqualTo(drain + 15);
@@ -108,7 +111,10 @@ class ChartHabitsTest {
             assertThat(texts(object.pod().at("/metadata/labels"))).containsAllEntriesOf(selector);
         }
         for (Manifest service : ofKind(scenario, "Service")) {
-            Map<String, String> selector = texts(service.at("/spec/selector"));
+            Map<String, String> selector = new HashMap<>(texts(service.at("/spec/selector")));
+            if (service.name().equals("rensa-seed")) {
+                assertThat(selector.remove("apps.kubernetes.io/pod-index")).isEqualTo("0");
+            }
             assertThat(selector.keySet()).as("%s", service).isEqualTo(SELECTOR);
             Manifest workload = selected(scenario, selector);
             Set<String> ports = portNames(workload);
@@ -146,7 +152,10 @@ class ChartHabitsTest {
                 .isEqualTo("Retain");
         // A port's name in the service is the name that SRV records bear.
         assertThat(scenario.object("ConfigMap", "rensa-node").settings())
-                .containsEntry("rensa.discovery.dns.names", "_peer._tcp.rensa-peers");
+                .containsEntry(
+                        "rensa.discovery.dns.names",
+                        "${chart.dns-names.${rensa.name}:_peer._tcp.rensa-peers,rensa-seed}")
+                .containsEntry("chart.dns-names.rensa-node-0", "_peer._tcp.rensa-peers");
         assertThat(elements(peers.at("/spec/ports"))
                         .map(port -> port.path("name").asText()))
                 .contains("peer");

@@ -26,6 +26,8 @@ class ChartSettingsTest {
                     .filter(object ->
                             object.kind().equals("ConfigMap") && object.name().equals("rensa-" + service))
                     .flatMap(object -> object.settings().keySet().stream())
+                    // Other settings refer to these in expressions.
+                    .filter(key -> !key.startsWith("chart."))
                     .forEach(key -> assertThat(known.has(key))
                             .as("%s of the %s, among %s", key, service, known)
                             .isTrue());
@@ -82,6 +84,16 @@ class ChartSettingsTest {
                 .containsEntry("rensa.discovery.interval", "5s");
         assertThat(Scenario.find(objects, "ConfigMap", "rensa-wallet").settings())
                 .containsEntry("rensa.wallet.nodes", "http://elsewhere:8080");
+    }
+
+    @Test
+    void shouldOmitTheSeedWhereTheUserNamesTheNodes() {
+        var objects = Scenario.DEFAULT.render("--set", "wallet.config.rensa\\.wallet\\.dns-names=");
+
+        assertThat(Scenario.find(objects, "Deployment", "rensa-wallet").pod().toString())
+                .doesNotContain("rensa-seed");
+        assertThat(Scenario.find(objects, "Deployment", "rensa-explorer").pod().toString())
+                .contains("rensa-seed:8080");
     }
 
     @Test

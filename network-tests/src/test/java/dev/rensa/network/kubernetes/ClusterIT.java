@@ -33,7 +33,7 @@ class ClusterIT {
         namespace = Namespace.create();
         network = new Installation(namespace);
         namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
-        timed("helm install until all pods are ready", () -> network.install(VALUES));
+        network.install(VALUES);
         network.awaitAgreement(3);
         shop = new Shop(namespace, network);
         shop.assertEachPaidOnce(3);
@@ -74,13 +74,35 @@ class ClusterIT {
         JsonNode key = network.askNode(0, "/status").required("nodeKey");
         shop.pay();
 
-        timed("all pods deleted until ready and agreeing", () -> {
-            namespace.kubectl("delete", "pods", "--selector=" + Installation.PODS);
-            network.awaitReadyPods(5);
-            network.awaitAgreement(3);
-        });
+        deleteAllPods();
 
         assertThat(network.askNode(0, "/status").required("nodeKey")).isEqualTo(key);
+    }
+
+    /** A DNS cache has this effect for half a minute after pods get new addresses. */
+    @Test
+    void shouldStartWhileDnsListsNoPod() {
+        selectPeers("none");
+        try {
+            deleteAllPods();
+            shop.assertEachPaidOnce(3);
+            network.awaitIndex();
+            String seed = namespace.kubectl("get", "service", "rensa-seed", "--output=jsonpath={.spec.clusterIP}");
+            assertThat(network.askNode(0, "/peers").findValuesAsText("address"))
+                    .as("the first node does not dial itself")
+                    .isNotEmpty()
+                    .noneMatch(address -> address.startsWith(seed + ":"));
+        } finally {
+            selectPeers("node");
+        }
+        PodHttp wallet = new PodHttp(namespace, "deployment/rensa-wallet");
+        network.await(
+                "the wallet has found all nodes",
+                () -> wallet.get("127.0.0.1:9000", "/q/health/ready")
+                                .body()
+                                .findPath("usable")
+                                .asInt()
+                        == 3);
     }
 
     @Test
@@ -211,10 +233,19 @@ class ClusterIT {
         }
     }
 
-    /** Prints a duration for docs/benchmarks.md. No test depends on it. */
-    private static void timed(String what, Runnable step) {
-        long begin = System.nanoTime();
-        step.run();
-        System.out.printf("%s: %.1f s%n", what, (System.nanoTime() - begin) / 1e9);
+    private static void deleteAllPods() {
+        namespace.kubectl("delete", "pods", "--selector=" + Installation.PODS);
+        network.awaitReadyPods(5);
+        network.awaitAgreement(3);
+        assertThat(namespace.ofPods(Installation.PODS, ".status.containerStatuses[0].restartCount"))
+                .containsOnly("0");
+    }
+
+    private static void selectPeers(String component) {
+        namespace.kubectl(
+                "patch",
+                "service",
+                "rensa-peers",
+                "--patch={\"spec\":{\"selector\":{\"app.kubernetes.io/component\":\"" + component + "\"}}}");
     }
 }
