@@ -75,9 +75,11 @@ cluster_load() {
     rm -f "$archive"
 }
 
-# Runs ClusterIT on the native images.
+# Runs the tests on native images, except for the upgrade.
 cluster_test_native() {
-    RENSA_TAG=$CLUSTER_TAG-native images_build --own-base --native
-    cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG-native"
-    build_test_packaged ClusterIT "-Dcluster.tag=$CLUSTER_TAG-native" -Dcluster.values=native "$@"
+    local CLUSTER_TAG=$CLUSTER_TAG-native
+    RENSA_TAG=$CLUSTER_TAG images_build --own-base --native
+    cluster_build_postgresql
+    cluster_load rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG"
+    build_test_packaged ClusterIT,ClusterExamplesIT "-Dcluster.tag=$CLUSTER_TAG" -Dcluster.values=native "$@"
 }
