@@ -3,6 +3,7 @@ package dev.rensa.explorer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.TableColumns;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -62,6 +63,21 @@ class SchemaTest {
                         Map.entry("V3__index_writer.sql", 808806605),
                         Map.entry("V4__history.sql", 2038300507),
                         Map.entry("V5__last_notes.sql", -943588142));
+    }
+
+    @Test
+    void shouldTakeNothingFromTheReleasedVersion() throws SQLException {
+        Flyway current = flyway(source());
+        Flyway.configure()
+                .configuration(current.getConfiguration())
+                .target("5")
+                .load()
+                .migrate();
+        TableColumns released = new TableColumns(source());
+
+        current.migrate();
+
+        new TableColumns(source()).assertUsableBy(released);
     }
 
     private SQLiteDataSource source() {

@@ -3,13 +3,13 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.fixture.TableColumns;
 import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.WebhookStore;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
@@ -62,55 +61,15 @@ class SchemaTest {
                         Map.entry("V46__requested_transfers.sql", 865126442));
     }
 
-    /** While replicas are replaced one by one, those of the released version go on reading and writing the new tables. */
     @ParameterizedTest
     @ValueSource(strings = {"44", "46"})
     void shouldTakeNothingFromTheReleasedVersion(String lastReleasedMigration) throws SQLException {
         flyway().target(lastReleasedMigration).load().migrate();
-        Map<String, String> before = columns();
+        TableColumns released = new TableColumns(source());
 
         flyway().load().migrate();
 
-        Map<String, String> after = columns();
-        assertThat(after).as("columns and their types").containsAllEntriesOf(before);
-        assertThat(obligatoryColumns())
-                .as("columns that the released version does not fill")
-                .allMatch(column -> before.containsKey(column) || isInANewTable(column, before));
-    }
-
-    private static boolean isInANewTable(String column, Map<String, String> before) {
-        String table = column.substring(0, column.indexOf('.') + 1);
-        return before.keySet().stream().noneMatch(known -> known.startsWith(table));
-    }
-
-    private Map<String, String> columns() throws SQLException {
-        Map<String, String> columns = new TreeMap<>();
-        try (Connection connection = source().getConnection();
-                ResultSet column = connection.getMetaData().getColumns(null, null, "%", "%")) {
-            while (column.next()) {
-                columns.put(nameOf(column), column.getString("TYPE_NAME"));
-            }
-        }
-        return columns;
-    }
-
-    /** Those that must have a value and have no default. */
-    private List<String> obligatoryColumns() throws SQLException {
-        List<String> columns = new ArrayList<>();
-        try (Connection connection = source().getConnection();
-                ResultSet column = connection.getMetaData().getColumns(null, null, "%", "%")) {
-            while (column.next()) {
-                if (column.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
-                        && column.getString("COLUMN_DEF") == null) {
-                    columns.add(nameOf(column));
-                }
-            }
-        }
-        return columns;
-    }
-
-    private static String nameOf(ResultSet column) throws SQLException {
-        return column.getString("TABLE_NAME") + "." + column.getString("COLUMN_NAME");
+        new TableColumns(source()).assertUsableBy(released);
     }
 
     @Test
