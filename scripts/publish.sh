@@ -1,22 +1,8 @@
 # Pushes the images to a registry, and a chart that names them by digest.
 
 publish() {
-    local registry='' own_base=no plain='' out=$home/publish service
-    local usage="Usage: ./rensa publish REGISTRY [--own-base] [--plain-http], for example registry.example.com/team"
-    while [ $# -gt 0 ]; do
-        case $1 in
-            --own-base) own_base=yes ;;
-            --plain-http) plain=$1 ;;
-            -* | *://* | *[!a-z0-9.:/_-]*) fail "$usage" ;;
-            *) [ -z "$registry" ] && registry=${1%/} || fail "$usage" ;;
-        esac
-        shift
-    done
-    # A name without a host would mean Docker Hub.
-    case ${registry%%/*} in
-        *.* | *:* | localhost) ;;
-        *) fail "$usage" ;;
-    esac
+    local registry own_base plain out=$home/publish service
+    publish_options "Usage: ./rensa publish REGISTRY [--own-base] [--plain-http], for example registry.example.com/team" "$@"
     images_revision >/dev/null || fail "The checkout has uncommitted changes. Commit them, because the images name their commit."
     kind_tools
     jdk_use
@@ -32,6 +18,27 @@ publish() {
         printf '%s/rensa/%s@%s\n' "$registry" "$service" "$(publish_digest "$service")" | tee "$out/$service.image"
     done
     say "Published the chart oci://$registry/charts/rensa. Chart, image names and SBOMs are also in $out."
+}
+
+# Sets registry, own_base and plain. Takes the message for wrong arguments, and the arguments.
+publish_options() {
+    local usage=$1
+    shift
+    registry='' own_base=no plain=''
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --own-base) own_base=yes ;;
+            --plain-http) plain=$1 ;;
+            -* | *://* | *[!a-z0-9.:/_-]*) fail "$usage" ;;
+            *) [ -z "$registry" ] && registry=${1%/} || fail "$usage" ;;
+        esac
+        shift
+    done
+    # A name without a host would mean Docker Hub.
+    case ${registry%%/*} in
+        *.* | *:* | localhost) ;;
+        *) fail "$usage" ;;
+    esac
 }
 
 publish_images() {

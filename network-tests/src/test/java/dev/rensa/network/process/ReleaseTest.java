@@ -1,0 +1,97 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Releases a small repository. Its publish command only prints what it would publish. */
+class ReleaseTest {
+
+    private static final String RELEASE = "release 7.10.0 registry.example/team --own-base";
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void createRepository() throws IOException {
+        succeed("""
+                git init --quiet && git config user.name test && git config user.email test@rensa.example
+                mkdir -p helm/rensa
+                echo 'appVersion: 7.10.0-SNAPSHOT' >helm/rensa/Chart.yaml
+                printf '%s\\n' 'own 7.10.0-SNAPSHOT' 'library 7.10.0' >pom.xml
+                printf '%s\\n' '## Unreleased' '- New' '## 7.9.0 (2026-01-01)' '- Old' >CHANGELOG.md
+                printf '%s\\n' '#!/bin/sh' '[ -z "$OFFLINE" ] && echo "$* with $(head -n 1 pom.xml)."' >rensa
+                chmod +x rensa && git add . && git commit --quiet --message First
+                """);
+    }
+
+    @Test
+    void shouldPublishTheVersionAndStartTheNext() throws IOException {
+        assertThat(succeed(RELEASE)).contains("publish registry.example/team --own-base with own 7.10.0.");
+
+        assertThat(succeed("git show v7.10.0:pom.xml")).isEqualTo("own 7.10.0\nlibrary 7.10.0\n");
+        assertThat(succeed("git show HEAD:pom.xml")).isEqualTo("own 7.11.0-SNAPSHOT\nlibrary 7.10.0\n");
+        assertThat(succeed("git show HEAD:CHANGELOG.md"))
+                .containsPattern("^## Unreleased\n\n## 7.10.0 \\([0-9-]{10}\\)\n- New");
+        assertThat(run("release 7.11.0 registry.example").output()).contains("lists nothing");
+    }
+
+    @Test
+    void shouldContinueAfterAFailureAndKeepItsFix() throws IOException {
+        assertThat(run("OFFLINE=yes " + RELEASE).output()).contains("repeat this command");
+        assertThat(succeed("git tag")).isEmpty();
+        assertThat(run("release 8.0.0 registry.example").output()).contains("Finish that release first");
+        succeed("echo fix >>pom.xml && git commit --all --message Fix");
+
+        succeed(RELEASE);
+
+        assertThat(succeed("git log --format=%s v7.10.0").lines()).containsExactly("Fix", "Release 7.10.0", "First");
+        assertThat(succeed("git show HEAD:pom.xml")).isEqualTo("own 7.11.0-SNAPSHOT\nlibrary 7.10.0\nfix\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "release v8.0.0 registry.example, Usage",
+        "release 8.0.0, Usage",
+        "release 8.0.0 team, Usage",
+        "release 7.9.0 registry.example, 7.9.0 is already released",
+        "release 7.8.1 registry.example, 7.9.0 is already released",
+        "git tag v8.0.0; release 8.0.0 registry.example, 8.0.0 is already released",
+        "touch new; release 8.0.0 registry.example, uncommitted changes",
+        "RENSA_TAG=other release 8.0.0 registry.example, Unset RENSA_TAG",
+        "assume_yes=no release 8.0.0 registry.example </dev/null, Nothing was changed"
+    })
+    void shouldRefuseWithoutAnyChange(String lines, String message) throws IOException {
+        RensaScript.Outcome outcome = run(lines);
+
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(outcome.output()).contains(message);
+        assertThat(succeed("git diff; git log --format=%s")).isEqualTo("First\n");
+    }
+
+    private String succeed(String lines) throws IOException {
+        RensaScript.Outcome outcome = run(lines);
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
+        return outcome.output();
+    }
+
+    private RensaScript.Outcome run(String lines) throws IOException {
+        return ScriptParts.run(home, "console images publish release", """
+                unset "${!GIT_@}" RENSA_TAG
+                export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+                root=$home/repository assume_yes=yes
+                mkdir -p "$root"
+                cd "$root"
+                kubetools_find() { :; }
+                jdk_use() { :; }
+                build_check_nothing_runs() { :; }
+                chart_make() { :; }
+                """ + lines);
+    }
+}

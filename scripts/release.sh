@@ -1,0 +1,66 @@
+# Makes a release: commits and tags its version, publishes it, and starts the next version.
+
+release() {
+    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain
+    local usage="Usage: ./rensa release VERSION REGISTRY [--own-base] [--plain-http], for example 1.2.0 registry.example.com/team"
+    [[ $version =~ ^$number\.$number\.$number$ ]] || fail "$usage"
+    local next=${BASH_REMATCH[1]}.$((BASH_REMATCH[2] + 1)).0-SNAPSHOT
+    shift
+    publish_options "$usage" "$@"
+    [ -z "${RENSA_TAG:-}" ] || fail "Unset RENSA_TAG, because the images of a release have its version as their tag."
+    cd "$root" || exit
+    images_revision >/dev/null || fail "A release needs a Git checkout without uncommitted changes. git status lists them."
+    git var GIT_COMMITTER_IDENT >/dev/null 2>&1 || fail "A release makes commits. Set user.name and user.email with git config."
+    release_check_version "$version"
+    kubetools_find || fail "Helm is needed to make a release."
+    jdk_use
+    build_check_nothing_runs
+    confirm "Release $version and publish it to $registry?" || fail "Nothing was changed."
+
+    # The version is already set if an earlier attempt could not publish.
+    [ "$(images_tag)" = "$version" ] || release_commit "$version"
+    "$root/rensa" publish "$@" || fail "$version is committed, but not published. Remove the cause, and repeat this command."
+    git tag --annotate --message "Rensa $version" "v$version"
+    release_start_next "$version" "$next"
+    say "Released $version. To share its commits and tag: git push origin HEAD v$version"
+}
+
+release_check_version() {
+    local current last
+    current=$(images_tag)
+    ! git rev-parse --quiet --verify "refs/tags/v$1" >/dev/null || fail "$1 is already released. Choose a higher version."
+    case $current in
+        "$1") return ;;
+        *-SNAPSHOT) ;;
+        *) fail "This checkout has version $current. Finish that release first, or check out a later commit." ;;
+    esac
+    last=$({ echo "$1" && sed -n 's/^## \([0-9][0-9.]*\) .*/\1/p' CHANGELOG.md; } | sort -t . -k 1,1n -k 2,2n -k 3,3n | tail -n 1)
+    [ "$last" = "$1" ] && ! grep -qF "## $1 " CHANGELOG.md || fail "$last is already released. Choose a higher version."
+    sed -n '/^## Unreleased$/,/^## /p' CHANGELOG.md | grep -q '^[^#]' \
+        || fail "CHANGELOG.md lists nothing under 'Unreleased'. Describe the changes first."
+}
+
+release_commit() {
+    release_set_version "$1"
+    perl -pi -e "s/^## Unreleased\$/## $1 ($(date -u +%F))/" CHANGELOG.md
+    git commit --quiet --all --message "Release $1"
+}
+
+# A plain version such as 1.0.0 also occurs in dependencies and addresses, so it cannot be replaced as text.
+# The commit that set it is undone instead, except for the changelog.
+release_start_next() {
+    git show --format= --no-color --no-ext-diff --src-prefix=a/ --dst-prefix=b/ --unified=0 \
+        "$(git rev-list --max-count=1 --grep="^Release $1\$" HEAD)" -- . ':!CHANGELOG.md' ':!k8s/base' \
+        | git apply --reverse --unidiff-zero
+    release_set_version "$2"
+    perl -pi -e "s/^(?=## \\Q$1 \\E)/## Unreleased\\n\\n/" CHANGELOG.md
+    git commit --quiet --all --message "Start version $2"
+}
+
+# Replaces the current snapshot version.
+release_set_version() {
+    local current
+    current=$(images_tag)
+    git grep -lzF "$current" -- . ':!CHANGELOG.md' ':!*/released/*' | xargs -0 perl -pi -e "s/\\Q$current\\E/$1/g"
+    chart_make "$root"
+}
