@@ -10,7 +10,9 @@ chart_command() {
 }
 
 chart_make() {
-    kubetools_find || fail "Helm is needed to generate these files."
+    local helm=helm
+    ! kubetools_find || helm=$kubetools/helm
+    command -v "$helm" >/dev/null || fail "Helm is needed to generate these files."
     mkdir -p "$1/helm/rensa"
     chart_readme >"$1/helm/rensa/README.md.new"
     mv "$1/helm/rensa/README.md.new" "$1/helm/rensa/README.md"
@@ -32,7 +34,7 @@ chart_base() {
     local work=$1.new file name
     rm -rf "$work"
     mkdir -p "$work"
-    "$kubetools/helm" template rensa "$root/helm/rensa" --namespace rensa --values "$root/k8s/chart-values.yaml" \
+    "$helm" template rensa "$root/helm/rensa" --namespace rensa --values "$root/k8s/chart-values.yaml" \
         --output-dir "$work" >/dev/null || fail "Helm could not render the chart. The reason is above."
     {
         printf '# Generated from helm/rensa by ./rensa chart, which overwrites changes. Use overlays for your changes.\n'

@@ -65,7 +65,11 @@ images_build() {
 
 # Takes Maven modules.
 images_build_jvm() {
-    local modules=$*
+    local modules=$* module
+    # The SBOM of another version has another name, and would stay.
+    for module in "$@"; do
+        rm -f "$root/$module"/target/*-cyclonedx.json
+    done
     set -- -Dquarkus.container-image.build=true "-Dquarkus.container-image.tag=$(images_tag)" \
         "-Dquarkus.jib.docker-executable-name=$container_program"
     images_revision >/dev/null \

@@ -1,7 +1,7 @@
 # Makes a release: commits and tags its version, publishes it, and starts the next version.
 
 release() {
-    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain
+    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain last
     local usage="Usage: ./rensa release VERSION REGISTRY [--own-base] [--plain-http], for example 1.2.0 registry.example.com/team"
     [[ $version =~ ^$number\.$number\.$number$ ]] || fail "$usage"
     local next=${BASH_REMATCH[1]}.$((BASH_REMATCH[2] + 1)).0-SNAPSHOT
@@ -11,29 +11,39 @@ release() {
     cd "$root" || exit
     images_revision >/dev/null || fail "A release needs a Git checkout without uncommitted changes. git status lists them."
     git var GIT_COMMITTER_IDENT >/dev/null 2>&1 || fail "A release makes commits. Set user.name and user.email with git config."
+    release_branch=$(git symbolic-ref --quiet --short HEAD) || fail "A release makes commits. Check out a branch first."
     release_check_version "$version"
-    kubetools_find || fail "Helm is needed to make a release."
     jdk_use
     build_check_nothing_runs
     confirm "Release $version and publish it to $registry?" || fail "Nothing was changed."
 
-    # The version is already set if an earlier attempt could not publish.
-    [ "$(images_tag)" = "$version" ] || release_commit "$version"
-    "$root/rensa" publish "$@" || fail "$version is committed, but not published. Remove the cause, and repeat this command."
-    git tag --annotate --message "Rensa $version" "v$version"
+    # The branch moves only after publishing, so a failed attempt leaves nothing to undo.
+    git checkout --quiet --detach
+    trap 'exit 130' INT TERM
+    trap 'release_abandon --force' EXIT
+    release_commit "$version"
     release_start_next "$version" "$next"
-    say "Released $version. To share its commits and tag: git push origin HEAD v$version"
+    last=$(git rev-parse HEAD)
+    git checkout --quiet "$last^"
+    # Publishing takes minutes. Files that are edited meanwhile must survive a failure.
+    trap release_abandon EXIT
+    "$root/rensa" publish "$@"
+    git tag --annotate --message "Rensa $version" "v$version" "$last^"
+    trap - EXIT
+    git checkout --quiet "$release_branch" && git merge --quiet --ff-only "$last" \
+        || fail "$version is published and tagged. Finish on branch $release_branch with: git merge $last"
+    say "Released $version. To share its commits and tag: git push origin $release_branch v$version"
+}
+
+release_abandon() {
+    git checkout --quiet "$@" "$release_branch"
+    fail "The release failed, and branch $release_branch is unchanged. Remove the cause, and repeat this command."
 }
 
 release_check_version() {
-    local current last
-    current=$(images_tag)
+    local last
     ! git rev-parse --quiet --verify "refs/tags/v$1" >/dev/null || fail "$1 is already released. Choose a higher version."
-    case $current in
-        "$1") return ;;
-        *-SNAPSHOT) ;;
-        *) fail "This checkout has version $current. Finish that release first, or check out a later commit." ;;
-    esac
+    [[ $(images_tag) == *-SNAPSHOT ]] || fail "A release starts from a snapshot version. Branch from the commit after the tag."
     last=$({ echo "$1" && sed -n 's/^## \([0-9][0-9.]*\) .*/\1/p' CHANGELOG.md; } | sort -t . -k 1,1n -k 2,2n -k 3,3n | tail -n 1)
     [ "$last" = "$1" ] && ! grep -qF "## $1 " CHANGELOG.md || fail "$last is already released. Choose a higher version."
     sed -n '/^## Unreleased$/,/^## /p' CHANGELOG.md | grep -q '^[^#]' \
@@ -49,9 +59,7 @@ release_commit() {
 # A plain version such as 1.0.0 also occurs in dependencies and addresses, so it cannot be replaced as text.
 # The commit that set it is undone instead, except for the changelog.
 release_start_next() {
-    git show --format= --no-color --no-ext-diff --src-prefix=a/ --dst-prefix=b/ --unified=0 \
-        "$(git rev-list --max-count=1 --grep="^Release $1\$" HEAD)" -- . ':!CHANGELOG.md' ':!k8s/base' \
-        | git apply --reverse --unidiff-zero
+    git checkout --quiet HEAD^ -- . ':!CHANGELOG.md'
     release_set_version "$2"
     perl -pi -e "s/^(?=## \\Q$1 \\E)/## Unreleased\\n\\n/" CHANGELOG.md
     git commit --quiet --all --message "Start version $2"

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases a small repository. Its publish command only prints what it would publish. */
 class ReleaseTest {
@@ -42,19 +43,6 @@ class ReleaseTest {
         assertThat(run("release 7.11.0 registry.example").output()).contains("lists nothing");
     }
 
-    @Test
-    void shouldContinueAfterAFailureAndKeepItsFix() throws IOException {
-        assertThat(run("OFFLINE=yes " + RELEASE).output()).contains("repeat this command");
-        assertThat(succeed("git tag")).isEmpty();
-        assertThat(run("release 8.0.0 registry.example").output()).contains("Finish that release first");
-        succeed("echo fix >>pom.xml && git commit --all --message Fix");
-
-        succeed(RELEASE);
-
-        assertThat(succeed("git log --format=%s v7.10.0").lines()).containsExactly("Fix", "Release 7.10.0", "First");
-        assertThat(succeed("git show HEAD:pom.xml")).isEqualTo("own 7.11.0-SNAPSHOT\nlibrary 7.10.0\nfix\n");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "release v8.0.0 registry.example, Usage",
@@ -63,6 +51,7 @@ class ReleaseTest {
         "release 7.9.0 registry.example, 7.9.0 is already released",
         "release 7.8.1 registry.example, 7.9.0 is already released",
         "git tag v8.0.0; release 8.0.0 registry.example, 8.0.0 is already released",
+        "git checkout --detach; release 8.0.0 registry.example, Check out a branch",
         "touch new; release 8.0.0 registry.example, uncommitted changes",
         "RENSA_TAG=other release 8.0.0 registry.example, Unset RENSA_TAG",
         "assume_yes=no release 8.0.0 registry.example </dev/null, Nothing was changed"
@@ -73,6 +62,20 @@ class ReleaseTest {
         assertThat(outcome.succeeded()).isFalse();
         assertThat(outcome.output()).contains(message);
         assertThat(succeed("git diff; git log --format=%s")).isEqualTo("First\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"export OFFLINE=yes", "chart_make() { false; }"})
+    void shouldLeaveTheBranchUnchangedAfterAFailure(String fault) throws IOException {
+        String state = "git status --short --branch; git log --all --oneline";
+        String before = succeed(state);
+
+        RensaScript.Outcome outcome = run(fault + "; " + RELEASE);
+
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(outcome.output()).contains("repeat this command");
+        assertThat(succeed(state)).isEqualTo(before);
+        assertThat(succeed(RELEASE)).contains("Released 7.10.0");
     }
 
     private String succeed(String lines) throws IOException {
@@ -88,7 +91,6 @@ class ReleaseTest {
                 root=$home/repository assume_yes=yes
                 mkdir -p "$root"
                 cd "$root"
-                kubetools_find() { :; }
                 jdk_use() { :; }
                 build_check_nothing_runs() { :; }
                 chart_make() { :; }
