@@ -93,14 +93,14 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 900
-          # Decides about requests of clients, not of peers.
+          # Decides about requests of clients, not of peers. A pod loses its clients after 10 s, or after 20 s if it hangs.
           readinessProbe:
             httpGet:
               path: /q/health/ready
               port: management
             periodSeconds: 1
-            timeoutSeconds: 3
-            failureThreshold: 14
+            timeoutSeconds: 2
+            failureThreshold: 10
           # Patient, and independent of other pods: a restart helps only a process that hangs.
           livenessProbe:
             httpGet:

@@ -146,8 +146,7 @@ class ClusterIT {
                     "names do not resolve",
                     () -> wallet.get("rensa-node:8080", "/status").status() == 0);
 
-            // Twice as long as a failing readiness probe needs to take effect.
-            Instant end = Instant.now().plusSeconds(30);
+            Instant end = Instant.now().plus(network.readinessPatience()).plusSeconds(10);
             while (Instant.now().isBefore(end)) {
                 shop.assertEachPaidOnce(3);
                 assertThat(network.readiness()).hasSize(5).containsOnly("True");

@@ -83,6 +83,19 @@ final class Installation {
         return namespace.ofPods(PODS, ".status.conditions[?(@.type==\"Ready\")].status");
     }
 
+    /** The longest time for which a pod stays ready while its readiness probe fails or hangs. */
+    Duration readinessPatience() {
+        return Duration.ofSeconds(readinessProbe("failureThreshold")
+                * Math.max(readinessProbe("periodSeconds"), readinessProbe("timeoutSeconds")));
+    }
+
+    private long readinessProbe(String field) {
+        return namespace.ofPods(PODS, ".spec.containers[0].readinessProbe." + field).stream()
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElseThrow();
+    }
+
     /** Waits until the explorer has indexed the present tip of the first node. */
     void awaitIndex() {
         long height = askNode(0, "/status").required("height").asLong();
