@@ -1,9 +1,12 @@
 # Builds the images of the services, and a cluster of containers to run them on.
 
 # The tag is the chart's, so that what is built is what is installed, or the one that compose.yaml is given too.
+# With the argument native, it is the tag of the native images.
 images_tag() {
     if [ -n "${RENSA_TAG:-}" ]; then
         printf '%s' "$RENSA_TAG"
+    elif [ "${1:-}" = native ]; then
+        printf '%s-native' "$(images_tag)"
     else
         sed -n 's/^appVersion: *//p' "$root/helm/rensa/Chart.yaml"
     fi
@@ -51,7 +54,7 @@ images_build() {
             image_cache_add "${services[@]}"
             ;;
         native)
-            local RENSA_TAG=${RENSA_TAG:-$(images_tag)-native}
+            local RENSA_TAG=${RENSA_TAG:-$(images_tag native)}
             native_images "${services[@]}"
             ;;
     esac

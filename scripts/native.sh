@@ -37,7 +37,7 @@ native_build() {
             fail "GRAALVM_HOME is $GRAALVM_HOME, which has no bin/native-image."
         fi
         say "Building the native $service. This takes 5 to 15 minutes and 8 GB of memory …"
-        rm -f "$root/$service-service"/target/*-runner
+        rm -f "$root/$service-service"/target/*-{runner,cyclonedx.json}
         build_maven --quiet -Dmaven.test.skip -Dnative "$builder" -Pimages -pl "$service-service" -am package \
             || fail "The native $service could not be built. The reason is above."
     done

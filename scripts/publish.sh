@@ -1,34 +1,41 @@
 # Pushes the images to a registry, and a chart that names them by digest.
 
+PUBLISH_OPTIONS='[--aot | --native] [--own-base] [--plain-http]'
+
 publish() {
-    local registry own_base plain out=$home/publish service
-    publish_options "Usage: ./rensa publish REGISTRY [--own-base] [--plain-http], for example registry.example.com/team" "$@"
+    local registry own_base plain form out=$home/publish service
+    publish_options "Usage: ./rensa publish REGISTRY $PUBLISH_OPTIONS, for example registry.example.com/team" "$@"
     images_revision >/dev/null || fail "The checkout has uncommitted changes. Commit them, because the images name their commit."
     kind_tools
     jdk_use
     build_prepare
-    publish_images "$registry" "$own_base" "$plain"
     rm -rf "$out"
     mkdir -p "$out"
+    if [ -n "$form" ]; then
+        publish_with_engine
+    else
+        publish_with_jib
+    fi
     publish_chart "$registry" "$out"
     "$helm" push ${plain:+"$plain"} "$out"/rensa-*.tgz "oci://$registry/charts" \
         || fail "The images are published, but the chart is not. Log in with helm registry login, and repeat the command."
     for service in node wallet explorer; do
         cp "$root/$service-service"/target/*-cyclonedx.json "$out/$service.cdx.json"
-        printf '%s/rensa/%s@%s\n' "$registry" "$service" "$(publish_digest "$service")" | tee "$out/$service.image"
+        cat "$out/$service.image"
     done
     say "Published the chart oci://$registry/charts/rensa. Chart, image names and SBOMs are also in $out."
 }
 
-# Sets registry, own_base and plain. Takes the message for wrong arguments, and the arguments.
+# Sets registry, own_base, plain and form. Takes the message for wrong arguments, and the arguments.
 publish_options() {
     local usage=$1
     shift
-    registry='' own_base=no plain=''
+    registry='' own_base=no plain='' form=''
     while [ $# -gt 0 ]; do
         case $1 in
             --own-base) own_base=yes ;;
             --plain-http) plain=$1 ;;
+            --aot | --native) [ -z "$form" ] && form=$1 || fail "$usage" ;;
             -* | *://* | *[!a-z0-9.:/_-]*) fail "$usage" ;;
             *) [ -z "$registry" ] && registry=${1%/} || fail "$usage" ;;
         esac
@@ -41,34 +48,68 @@ publish_options() {
     esac
 }
 
-publish_images() {
+# Plain JVM images need no container engine, and can be built for other architectures.
+publish_with_jib() {
     # Quarkus takes only a host as the registry, so its path becomes part of the group.
-    local prefix=$1/rensa
+    local prefix=$registry/rensa service
     local options=(-Dquarkus.container-image.push=true "-Dquarkus.container-image.registry=${prefix%%/*}"
         "-Dquarkus.container-image.group=${prefix#*/}" "-Dquarkus.container-image.tag=$(images_tag)"
         "-Dquarkus.container-image.labels.\"org.opencontainers.image.revision\"=$(images_revision)")
-    if [ "$2" = yes ]; then
+    if [ "$own_base" = yes ]; then
         base_image_make
         options+=("-Dquarkus.jib.base-jvm-image=tar://$base_image")
     else
         options+=("-Dquarkus.jib.platforms=linux/amd64,linux/arm64")
     fi
-    [ -z "$3" ] || options+=(-Dquarkus.container-image.insecure=true)
+    [ -z "$plain" ] || options+=(-Dquarkus.container-image.insecure=true)
     say "Building and pushing the images …"
     rm -f "$root"/*-service/target/jib-image.digest "$root"/*-service/target/*-cyclonedx.json
     build_maven --quiet -DskipTests -Pimages -pl node-service,wallet-service,explorer-service -am package "${options[@]}" \
         || fail "The images could not be pushed. The reason is above. A registry usually needs docker login first."
+    for service in node wallet explorer; do
+        publish_record "$service" "$(cat "$root/$service-service/target/jib-image.digest")"
+    done
+}
+
+# AOT caches and native programs are made for this machine's architecture, with docker or podman.
+publish_with_engine() {
+    local service tag image digest options=("$form")
+    [ "$own_base" = no ] || options+=(--own-base)
+    images_build "${options[@]}"
+    tag=$(images_tag "${form#--}")
+    for service in node wallet explorer; do
+        image=$registry/rensa/$service:$tag
+        say "Pushing $image …"
+        "$container_program" tag "rensa/$service:$tag" "$image" && digest=$(publish_push "$image") \
+            || fail "$image could not be pushed. The reason is above. A registry usually needs $container_program login first."
+        publish_record "$service" "$digest"
+    done
+}
+
+# Prints the digest that the registry knows. Podman compresses layers while it pushes, so its local digest is another one.
+publish_push() {
+    if [ "$container_program" = docker ]; then
+        docker push "$1" | sed -n 's/^.*: digest: \(sha256:[0-9a-f]*\) .*$/\1/p' | grep .
+    else
+        "$container_program" push --quiet ${plain:+--tls-verify=false} --digestfile "$out/digest" "$1" >&2 \
+            && cat "$out/digest" && rm "$out/digest"
+    fi
+}
+
+# Takes a service and the digest of its image.
+publish_record() {
+    [[ $2 =~ ^sha256:[0-9a-f]{64}$ ]] || fail "The push did not report the digest of the $1."
+    printf '%s/rensa/%s@%s\n' "$registry" "$1" "$2" >"$out/$1.image"
 }
 
 publish_digest() {
-    cat "$root/$1-service/target/jib-image.digest"
+    cut -d @ -f 2 "$out/$1.image"
 }
 
 # Packages a copy of the chart whose default values have the registry and the digests.
 publish_chart() {
     local node wallet explorer
-    node=$(publish_digest node) && wallet=$(publish_digest wallet) && explorer=$(publish_digest explorer) \
-        || fail "The build did not report the digests of the images."
+    node=$(publish_digest node) wallet=$(publish_digest wallet) explorer=$(publish_digest explorer)
     cp -R "$root/helm/rensa" "$2/rensa"
     sed -e "s|^  registry: \"\"|  registry: \"$1\"|" \
         -e "/^node:/,/digest:/s|digest: \"\"|digest: $node|" \

@@ -1,8 +1,8 @@
 # Makes a release: commits and tags its version, publishes it, and starts the next version.
 
 release() {
-    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain last
-    local usage="Usage: ./rensa release VERSION REGISTRY [--own-base] [--plain-http], for example 1.2.0 registry.example.com/team"
+    local version=${1:-} number='(0|[1-9][0-9]*)' registry own_base plain form last
+    local usage="Usage: ./rensa release VERSION REGISTRY $PUBLISH_OPTIONS, for example 1.2.0 registry.example.com/team"
     [[ $version =~ ^$number\.$number\.$number$ ]] || fail "$usage"
     local next=${BASH_REMATCH[1]}.$((BASH_REMATCH[2] + 1)).0-SNAPSHOT
     shift
@@ -36,7 +36,8 @@ release() {
 }
 
 release_abandon() {
-    git checkout --quiet "$@" "$release_branch"
+    git checkout --quiet "$@" "$release_branch" \
+        || fail "The release failed, and files were edited meanwhile. Return with: git checkout --merge $release_branch"
     fail "The release failed, and branch $release_branch is unchanged. Remove the cause, and repeat this command."
 }
 

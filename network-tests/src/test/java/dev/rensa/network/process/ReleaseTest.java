@@ -78,6 +78,19 @@ class ReleaseTest {
         assertThat(succeed(RELEASE)).contains("Released 7.10.0");
     }
 
+    @Test
+    void shouldKeepEditsThatWereMadeDuringAFailedRelease() throws IOException {
+        succeed("""
+                printf '%s\\n' '#!/bin/sh' 'echo "- Edited" >>CHANGELOG.md; false' >rensa
+                git commit --quiet --all --message Second && git branch --move trunk
+                """);
+
+        assertThat(run(RELEASE).output()).contains("Return with: git checkout --merge trunk");
+
+        assertThat(succeed("git checkout --quiet --merge trunk; git branch --show-current; cat CHANGELOG.md"))
+                .contains("trunk\n## Unreleased\n", "- Old\n- Edited\n");
+    }
+
     private String succeed(String lines) throws IOException {
         RensaScript.Outcome outcome = run(lines);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();

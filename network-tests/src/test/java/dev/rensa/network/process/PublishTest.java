@@ -1,0 +1,94 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Publishes the real chart with fake build tools. The digest of a fake image is its service's number. */
+class PublishTest {
+
+    private static final String TOOLS = """
+            unset RENSA_TAG
+            chart=$root/helm root=$home/checkout
+            mkdir -p "$root"/{node,wallet,explorer}-service/target
+            cp -R "$chart" "$root"
+            echo 'appVersion: 7.0.0' >"$root/helm/rensa/Chart.yaml"
+            digest() { case $1 in *node*) set 1 ;; *wallet*) set 2 ;; *) set 3 ;; esac; printf 'sha256:%064d' "$1"; }
+            build() {
+                for each in node wallet explorer; do
+                    echo '{}' >"$root/$each-service/target/$each-cyclonedx.json"
+                    [ "$1" != jib ] || digest "$each" >"$root/$each-service/target/jib-image.digest"
+                done
+            }
+            build_maven() { build jib; }
+            images_build() { echo "images $*"; build engine; }
+            images_revision() { echo commit; }
+            kind_tools() { helm=helm; }
+            jdk_use() { :; }
+            build_prepare() { :; }
+            helm() { [ "$1" = push ] && echo "Pushed the chart" || cp "$2/values.yaml" "$home"; }
+            docker() { [ "$1" = tag ] || printf '%s\\n' 'layer: Pushed' "tag: digest: $(digest "$2") size: 1"; }
+            podman() { [ "$1" = tag ] || digest "${*: -1}" >"${*: -2:1}"; }
+            """;
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @CsvSource({
+        "none, '', Building and pushing",
+        "docker, --aot, Pushing registry.example/team/rensa/node:7.0.0 ",
+        "podman, --aot --own-base, images --aot --own-base",
+        "podman, --native --plain-http, Pushing registry.example/team/rensa/node:7.0.0-native"
+    })
+    void shouldNameEachImageByItsDigest(String engine, String options, String step) throws IOException {
+        RensaScript.Outcome outcome =
+                run("container_program=%s; publish registry.example/team %s".formatted(engine, options));
+
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
+        assertThat(outcome.output()).contains(step, "Pushed the chart");
+        assertThat(home.resolve("values.yaml"))
+                .content()
+                .containsSubsequence(
+                        "registry: \"registry.example/team\"",
+                        "repository: rensa/node",
+                        "digest: " + digest(1),
+                        "repository: rensa/wallet",
+                        "digest: " + digest(2),
+                        "repository: rensa/explorer",
+                        "digest: " + digest(3));
+        assertThat(home.resolve("publish/wallet.image")).hasContent("registry.example/team/rensa/wallet@" + digest(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docker", "podman"})
+    void shouldPublishNoChartIfAnImageIsRefused(String engine) throws IOException {
+        RensaScript.Outcome outcome =
+                run(engine + "() { [ $1 = tag ]; }; container_program=" + engine + "; publish registry.example --aot");
+
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(outcome.output()).contains(engine + " login").doesNotContain("Pushed the chart");
+    }
+
+    @Test
+    void shouldRefuseTwoKindsOfImages() throws IOException {
+        RensaScript.Outcome outcome = run("publish registry.example --aot --native");
+
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(outcome.output()).startsWith("Usage");
+    }
+
+    private static String digest(int number) {
+        return "sha256:%064d".formatted(number);
+    }
+
+    private RensaScript.Outcome run(String lines) throws IOException {
+        return ScriptParts.run(home, "console images publish", TOOLS + lines);
+    }
+}
