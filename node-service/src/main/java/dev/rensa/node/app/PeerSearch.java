@@ -39,9 +39,10 @@ final class PeerSearch implements AutoCloseable {
     private static final int CALLS_UNTIL_FORGOTTEN = 4;
 
     /**
-     * Nodes that start together are slow, so an address that timed out is dialled again before the interval is over.
+     * Searches after the start, while other nodes may be starting too. The first does not wait for dials to outdated
+     * addresses. The second follows their usual timeout of 3 s.
      */
-    private static final long[] EARLY_MILLIS = {3_000, 8_000, 15_000};
+    private static final long[] EARLY_MILLIS = {1_000, 3_500, 8_000, 15_000};
 
     private static final long[] SOON_MILLIS = {0, 700, 2_000, 5_000};
 

@@ -206,6 +206,11 @@ final class CandidateTable {
         entries.computeIfPresent(address, (_, entry) -> entry.dialled(nowMillis));
     }
 
+    /** The dial has ended without an outcome. */
+    synchronized void dialAbandoned(PeerAddress address) {
+        entries.computeIfPresent(address, (_, entry) -> entry.atRest());
+    }
+
     synchronized void dialEnded(PeerAddress address, DialOutcome outcome, long nowMillis) {
         Entry entry = entries.get(address);
         if (entry == null) {
@@ -243,14 +248,13 @@ final class CandidateTable {
         return entry.refused(why, key, refusals, nowMillis + pause + random.nextLong(pause / 4 + 1));
     }
 
-    /** Drops addresses that no source reports any more, unless their backoff must be kept. No dial is in progress. */
+    /** Drops addresses that no source reports any more, unless their backoff must be kept. */
     synchronized void endRun(Connected connected, long nowMillis) {
         entries.entrySet()
                 .removeIf(each -> nowMillis - each.getValue().lastSeenMillis() > FORGET_MILLIS
                         && nowMillis >= each.getValue().nextAttemptMillis()
                         && !isConnected(each.getKey(), each.getValue(), connected));
         unsure.retainAll(entries.keySet());
-        entries.replaceAll((_, entry) -> entry.atRest());
     }
 
     /** The state of each candidate. {@code noPlace} is the reason for undialled ones while all slots are in use. */

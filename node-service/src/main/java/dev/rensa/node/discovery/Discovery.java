@@ -15,12 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for nodes and dials those that are not connected. It records for each address why it is or is not connected.
@@ -57,8 +59,11 @@ public final class Discovery {
     private final Executor ending;
     private final DialOrder order;
     private final CandidateTable table;
-    private final AtomicBoolean running = new AtomicBoolean();
+    private final AtomicInteger dialsInFlight = new AtomicInteger();
     private volatile boolean complete;
+
+    /** Identifies the run that still asks its sources or has dials to begin. */
+    private final AtomicReference<@Nullable Object> running = new AtomicReference<>();
 
     /** The last search of each source. A running search is not started again. Accessed only at the start of a run. */
     private final Map<CandidateSource, CompletableFuture<Void>> lookings = new HashMap<>();
@@ -111,14 +116,17 @@ public final class Discovery {
 
     /**
      * Asks every source and dials what is due. It waits {@link #LOOKING_MILLIS} for a source and no longer: a dead name
-     * server, or a wide range that is probed, must not delay the addresses from other sources.
+     * server, or a wide range that is probed, must not delay the addresses from other sources. A run that has begun
+     * all its dials admits the next one, because the address of a deleted pod takes seconds to fail.
      *
-     * @return completes when the run is over, never with a failure; at once if another run is still going
+     * @return completes when the run is over, never with a failure; at once while {@link #isRunning()}
      */
     public CompletionStage<Void> run() {
-        if (!running.compareAndSet(false, true)) {
+        Object run = new Object();
+        if (!running.compareAndSet(null, run)) {
             return CompletableFuture.completedFuture(null);
         }
+        Runnable admitNextRun = () -> running.compareAndSet(run, null);
         CompletableFuture<?>[] answers = sources.stream()
                 .map(source ->
                         lookings.compute(source, (_, last) -> last == null || last.isDone() ? look(source) : last))
@@ -126,7 +134,7 @@ public final class Discovery {
         CompletableFuture<Void> looked = CompletableFuture.allOf(answers);
         CompletableFuture<Void> inTime =
                 looked.isDone() ? looked : looked.copy().completeOnTimeout(null, LOOKING_MILLIS, TimeUnit.MILLISECONDS);
-        return inTime.thenCompose(_ -> dialDue())
+        return inTime.thenCompose(_ -> dialDue(admitNextRun))
                 .handleAsync(
                         (_, failure) -> {
                             if (failure != null) {
@@ -135,15 +143,15 @@ public final class Discovery {
                             complete |= looked.isDone();
                             table.endRun(connected(), clock.millis());
                             book.save();
-                            running.set(false);
+                            admitNextRun.run();
                             return null;
                         },
                         ending);
     }
 
-    /** Whether a run is in progress. */
+    /** Whether a run is in progress that does not admit another one yet. */
     public boolean isRunning() {
-        return running.get();
+        return running.get() != null;
     }
 
     /**
@@ -180,7 +188,7 @@ public final class Discovery {
     }
 
     /** Fills the free slots. If there are none, probes one more node, so that replacements are known. */
-    private CompletionStage<Void> dialDue() {
+    private CompletionStage<Void> dialDue(Runnable admitNextRun) {
         Connected connected = connected();
         CandidateTable.Due due = table.due(connected, clock.millis());
         connected.byAddress().forEach((address, key) -> {
@@ -196,10 +204,16 @@ public final class Discovery {
                     Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
             return attempt(felt, MAX_DIALS_IN_FLIGHT, network::feel);
         }
-        // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
-        return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel)
-                .thenCompose(_ ->
-                        attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
+        return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel).thenCompose(_ -> {
+            // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
+            int limit = Math.min(places, MAX_DIALS_IN_FLIGHT);
+            boolean allAtOnce = due.open().size() <= limit - dialsInFlight.get();
+            CompletionStage<Void> dials = attempt(inOrder(due.open(), connected), limit, network::dial);
+            if (allAtOnce) {
+                admitNextRun.run();
+            }
+            return dials;
+        });
     }
 
     /** Lazily, so that dialling ends when the slots are taken. */
@@ -225,16 +239,25 @@ public final class Discovery {
         return unproved.isEmpty() ? Optional.empty() : Optional.of(unproved.get(random.nextInt(unproved.size())));
     }
 
+    /** The limit of simultaneous dials includes those of earlier runs. */
     private CompletionStage<Void> attempt(
-            Iterable<PeerAddress> addresses, int width, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
-        return ParallelTasks.run(
-                addresses,
-                width,
-                address -> {
-                    table.dialBegins(address, clock.millis());
-                    return how.apply(address);
-                },
-                this::ended);
+            Iterable<PeerAddress> addresses, int limit, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
+        int width = limit - dialsInFlight.get();
+        return width <= 0
+                ? CompletableFuture.completedFuture(null)
+                : ParallelTasks.run(addresses, width, address -> attempt(address, how), this::ended);
+    }
+
+    private CompletionStage<DialOutcome> attempt(
+            PeerAddress address, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
+        table.dialBegins(address, clock.millis());
+        dialsInFlight.incrementAndGet();
+        return CompletableFuture.completedFuture(address).thenCompose(how).whenComplete((_, failure) -> {
+            dialsInFlight.decrementAndGet();
+            if (failure != null) {
+                table.dialAbandoned(address);
+            }
+        });
     }
 
     private void ended(PeerAddress address, DialOutcome outcome) {

@@ -68,7 +68,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldNeverHaveTwoRunsAtOnce() {
+    void shouldAdmitNoSecondRunWhileTheFirstAsksItsSources() {
         CompletableFuture<List<PeerAddress>> slow = new CompletableFuture<>();
         List<String> asked = new ArrayList<>();
         Discovery discovery = discovery(source("slow", () -> {
@@ -97,11 +97,39 @@ class DiscoveryTest {
         discovery.run();
 
         assertThat(discovery.candidates().getFirst().state()).isEqualTo(Candidate.State.CONNECTING);
-        assertThat(discovery.isRunning()).isTrue();
         links.add(new FakeLink(KEY, HERE, true));
         pending.complete(new DialOutcome.Connected(KEY));
         assertThat(discovery.candidates().getFirst().state()).isEqualTo(Candidate.State.CONNECTED);
         assertThat(discovery.candidates().getFirst().nodeKey()).contains(KEY);
+    }
+
+    @Test
+    void shouldRedialAStartingNodeWhileAnOutdatedAddressHangs() {
+        CompletableFuture<DialOutcome> hanging = new CompletableFuture<>();
+        Discovery discovery = discovery(source("static", HERE, THERE));
+        network = address -> address.equals(THERE) ? hanging : refused(RejectionReason.UNREACHABLE);
+
+        CompletionStage<Void> first = discovery.run();
+        runs(discovery, 2);
+
+        assertThat(dialled).containsExactlyInAnyOrder(THERE, HERE, HERE, HERE);
+        assertThat(first.toCompletableFuture()).isNotDone();
+        hanging.complete(new DialOutcome.Connected(KEY));
+        assertThat(first).isCompleted();
+    }
+
+    @Test
+    void shouldCountTheDialsOfEarlierRunsAgainstTheBound() {
+        List<PeerAddress> named = new ArrayList<>();
+        Discovery discovery = discovery(source("static", () -> CompletableFuture.completedFuture(named)));
+        network = _ -> new CompletableFuture<>();
+
+        for (int i = 0; i < 2 * Discovery.MAX_DIALS_IN_FLIGHT; i++) {
+            named.add(new PeerAddress("10.0.1." + i, 7400));
+            discovery.run();
+        }
+
+        assertThat(dialled).hasSize(Discovery.MAX_DIALS_IN_FLIGHT).doesNotHaveDuplicates();
         assertThat(discovery.isRunning()).isFalse();
     }
 
@@ -213,8 +241,10 @@ class DiscoveryTest {
             return outcome;
         };
 
-        CompletionStage<Void> run = discovery(source("static", many)).run();
+        Discovery discovery = discovery(source("static", many));
+        CompletionStage<Void> run = discovery.run();
 
+        assertThat(discovery.isRunning()).isTrue();
         assertThat(pending).hasSize(Discovery.MAX_DIALS_IN_FLIGHT);
         for (int i = 0; i < many.length; i++) {
             assertThat(pending).hasSize(Math.min(many.length, Discovery.MAX_DIALS_IN_FLIGHT + i));
