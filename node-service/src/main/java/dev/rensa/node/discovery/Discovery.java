@@ -62,8 +62,11 @@ public final class Discovery {
     private final AtomicInteger dialsInFlight = new AtomicInteger();
     private volatile boolean complete;
 
-    /** Identifies the run that still asks its sources or has dials to begin. */
+    /** Identifies the run that admits no other one. */
     private final AtomicReference<@Nullable Object> running = new AtomicReference<>();
+
+    /** Completes when the dials of all runs that have admitted another one are over. */
+    private volatile CompletionStage<Void> earlierDials = CompletableFuture.completedFuture(null);
 
     /** The last search of each source. A running search is not started again. Accessed only at the start of a run. */
     private final Map<CandidateSource, CompletableFuture<Void>> lookings = new HashMap<>();
@@ -116,8 +119,8 @@ public final class Discovery {
 
     /**
      * Asks every source and dials what is due. It waits {@link #LOOKING_MILLIS} for a source and no longer: a dead name
-     * server, or a wide range that is probed, must not delay the addresses from other sources. A run that has begun
-     * all its dials admits the next one, because the address of a deleted pod takes seconds to fail.
+     * server, or a wide range that is probed, must not delay the addresses from other sources. A run that can
+     * begin all its dials at once admits the next one, because the address of a deleted pod takes seconds to fail.
      *
      * @return completes when the run is over, never with a failure; at once while {@link #isRunning()}
      */
@@ -187,7 +190,7 @@ public final class Discovery {
                 .toCompletableFuture();
     }
 
-    /** Fills the free slots. If there are none, probes one more node, so that replacements are known. */
+    /** Begins all due dials beside those of earlier runs if they fit into the free slots. Otherwise it waits for them. */
     private CompletionStage<Void> dialDue(Runnable admitNextRun) {
         Connected connected = connected();
         CandidateTable.Due due = table.due(connected, clock.millis());
@@ -196,6 +199,20 @@ public final class Discovery {
                 book.proved(address, key);
             }
         });
+        int lanes = Math.min(network.freePlaces(), MAX_DIALS_IN_FLIGHT) - dialsInFlight.get();
+        if (lanes <= 0 || due.open().size() > lanes || !due.further().isEmpty()) {
+            return earlierDials.thenCompose(_ -> dialInTurn());
+        }
+        CompletionStage<Void> dials = attempt(inOrder(due.open(), connected), lanes, network::dial);
+        earlierDials = earlierDials.runAfterBoth(dials.exceptionally(_ -> null), () -> {});
+        admitNextRun.run();
+        return dials;
+    }
+
+    /** Fills the free slots. If there are none, probes one more node, so that replacements are known. */
+    private CompletionStage<Void> dialInTurn() {
+        Connected connected = connected();
+        CandidateTable.Due due = table.due(connected, clock.millis());
         List<PeerAddress> further = due.further()
                 .subList(0, Math.min(MAX_FURTHER_PER_RUN, due.further().size()));
         int places = network.freePlaces();
@@ -204,16 +221,10 @@ public final class Discovery {
                     Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
             return attempt(felt, MAX_DIALS_IN_FLIGHT, network::feel);
         }
-        return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel).thenCompose(_ -> {
-            // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
-            int limit = Math.min(places, MAX_DIALS_IN_FLIGHT);
-            boolean allAtOnce = due.open().size() <= limit - dialsInFlight.get();
-            CompletionStage<Void> dials = attempt(inOrder(due.open(), connected), limit, network::dial);
-            if (allAtOnce) {
-                admitNextRun.run();
-            }
-            return dials;
-        });
+        // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
+        return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel)
+                .thenCompose(_ ->
+                        attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
     }
 
     /** Lazily, so that dialling ends when the slots are taken. */
@@ -239,13 +250,9 @@ public final class Discovery {
         return unproved.isEmpty() ? Optional.empty() : Optional.of(unproved.get(random.nextInt(unproved.size())));
     }
 
-    /** The limit of simultaneous dials includes those of earlier runs. */
     private CompletionStage<Void> attempt(
-            Iterable<PeerAddress> addresses, int limit, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
-        int width = limit - dialsInFlight.get();
-        return width <= 0
-                ? CompletableFuture.completedFuture(null)
-                : ParallelTasks.run(addresses, width, address -> attempt(address, how), this::ended);
+            Iterable<PeerAddress> addresses, int width, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
+        return ParallelTasks.run(addresses, width, address -> attempt(address, how), this::ended);
     }
 
     private CompletionStage<DialOutcome> attempt(

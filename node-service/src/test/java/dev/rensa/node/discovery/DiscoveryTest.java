@@ -119,18 +119,24 @@ class DiscoveryTest {
     }
 
     @Test
-    void shouldCountTheDialsOfEarlierRunsAgainstTheBound() {
+    void shouldWaitForEarlierDialsIfItsOwnDoNotFitBesideThem() {
+        int each = Discovery.MAX_DIALS_IN_FLIGHT - 1;
         List<PeerAddress> named = new ArrayList<>();
-        Discovery discovery = discovery(source("static", () -> CompletableFuture.completedFuture(named)));
+        Discovery discovery = discovery(source("exchange", () -> CompletableFuture.completedFuture(named)));
+        CompletableFuture<DialOutcome> earlier = new CompletableFuture<>();
+        network = _ -> earlier;
+        IntStream.range(0, each).forEach(i -> named.add(new PeerAddress("10.0.1." + i, 7400)));
+        discovery.run();
+
         network = _ -> new CompletableFuture<>();
+        IntStream.range(0, each).forEach(i -> named.add(new PeerAddress("10.0.2." + i, 7400)));
+        discovery.run();
 
-        for (int i = 0; i < 2 * Discovery.MAX_DIALS_IN_FLIGHT; i++) {
-            named.add(new PeerAddress("10.0.1." + i, 7400));
-            discovery.run();
-        }
-
-        assertThat(dialled).hasSize(Discovery.MAX_DIALS_IN_FLIGHT).doesNotHaveDuplicates();
-        assertThat(discovery.isRunning()).isFalse();
+        assertThat(dialled).hasSize(each);
+        assertThat(discovery.isRunning()).isTrue();
+        earlier.complete(
+                refused(RejectionReason.UNREACHABLE).toCompletableFuture().join());
+        assertThat(dialled).containsExactlyInAnyOrderElementsOf(named);
     }
 
     @Test
