@@ -75,6 +75,8 @@ publish_with_jib() {
 publish_with_engine() {
     local service tag image digest options=("$form")
     [ "$own_base" = no ] || options+=(--own-base)
+    # A JVM build may have replaced the SBOM of an existing program.
+    [ "$form" != --native ] || rm -f "$root"/*-service/target/*-runner
     images_build "${options[@]}"
     tag=$(images_tag "${form#--}")
     for service in node wallet explorer; do
@@ -88,7 +90,8 @@ publish_with_engine() {
 
 # Prints the digest that the registry knows. Podman compresses layers while it pushes, so its local digest is another one.
 publish_push() {
-    if [ "$container_program" = docker ]; then
+    # The command docker may be an alias of podman.
+    if "$container_program" --version | grep -q '^Docker'; then
         docker push "$1" | sed -n 's/^.*: digest: \(sha256:[0-9a-f]*\) .*$/\1/p' | grep .
     else
         "$container_program" push --quiet ${plain:+--tls-verify=false} --digestfile "$out/digest" "$1" >&2 \

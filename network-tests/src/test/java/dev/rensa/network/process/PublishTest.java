@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Publishes the real chart with fake build tools. The digest of a fake image is its service's number. */
 class PublishTest {
@@ -33,8 +32,14 @@ class PublishTest {
             jdk_use() { :; }
             build_prepare() { :; }
             helm() { [ "$1" = push ] && echo "Pushed the chart" || cp "$2/values.yaml" "$home"; }
-            docker() { [ "$1" = tag ] || printf '%s\\n' 'layer: Pushed' "tag: digest: $(digest "$2") size: 1"; }
-            podman() { [ "$1" = tag ] || digest "${*: -1}" >"${*: -2:1}"; }
+            docker() {
+                echo "docker $*" >&2
+                case $1 in
+                    --version) echo 'Docker version 28' ;;
+                    push) printf '%s\\n' 'layer: Pushed' "tag: digest: $(digest "$2") size: 1" ;;
+                esac
+            }
+            podman() { echo "podman $*" >&2; [ "$1" != push ] || digest "${*: -1}" >"${*: -2:1}"; }
             """;
 
     @TempDir
@@ -43,9 +48,10 @@ class PublishTest {
     @ParameterizedTest
     @CsvSource({
         "none, '', Building and pushing",
-        "docker, --aot, Pushing registry.example/team/rensa/node:7.0.0 ",
+        "docker, --aot, docker push registry.example/team/rensa/node:7.0.0",
         "podman, --aot --own-base, images --aot --own-base",
-        "podman, --native --plain-http, Pushing registry.example/team/rensa/node:7.0.0-native"
+        "podman, --aot --plain-http, --tls-verify=false",
+        "podman, --native, tag rensa/node:7.0.0-native registry.example/team/rensa/node:7.0.0-native"
     })
     void shouldNameEachImageByItsDigest(String engine, String options, String step) throws IOException {
         RensaScript.Outcome outcome =
@@ -67,10 +73,13 @@ class PublishTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docker", "podman"})
-    void shouldPublishNoChartIfAnImageIsRefused(String engine) throws IOException {
-        RensaScript.Outcome outcome =
-                run(engine + "() { [ $1 = tag ]; }; container_program=" + engine + "; publish registry.example --aot");
+    @CsvSource({"docker, Docker version 28", "podman, podman version 4"})
+    void shouldPublishNoChartIfAnImageIsRefused(String engine, String version) throws IOException {
+        RensaScript.Outcome outcome = run("""
+                container_program=%s
+                %s() { [ "$1" != push ] && echo '%s'; }
+                publish registry.example --aot
+                """.formatted(engine, engine, version));
 
         assertThat(outcome.succeeded()).isFalse();
         assertThat(outcome.output()).contains(engine + " login").doesNotContain("Pushed the chart");
