@@ -258,9 +258,10 @@ public final class PeerTransport implements AutoCloseable {
             PeerAddress address,
             ConnectionPurpose purpose,
             CompletableFuture<DialOutcome> outcome) {
-        client.connect(SocketAddress.inetSocketAddress(place))
+        // From another thread the socket could close before it has a close handler, and the dial would never end.
+        vertx.runOnContext(_ -> client.connect(SocketAddress.inetSocketAddress(place))
                 .onSuccess(socket -> greet(socket, purpose, outcome))
-                .onFailure(e -> outcome.complete(unreachable(address, e)));
+                .onFailure(e -> outcome.complete(unreachable(address, e))));
     }
 
     private void greet(NetSocket socket, ConnectionPurpose purpose, CompletableFuture<DialOutcome> outcome) {

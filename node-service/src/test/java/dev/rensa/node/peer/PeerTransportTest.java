@@ -11,10 +11,12 @@ import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -152,6 +154,31 @@ class PeerTransportTest {
 
         assertThat(reason(outcome)).isEqualTo(RejectionReason.UNREACHABLE);
         assertThat(((DialOutcome.Refused) outcome).rejection().detail()).contains("127.0.0.1:" + closedPort);
+    }
+
+    /** A proxy without a backend does this. The socket may be closed before the dialling thread continues. */
+    @Test
+    void shouldEndEveryDialThatTheOtherSideClosesAtOnce() throws Exception {
+        PeerNode a = node(1);
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.ofPlatform().daemon().start(() -> closeEachConnection(proxy));
+
+            for (int i = 0; i < 1_000; i++) {
+                assertThat(a.transport.dial(new PeerAddress("127.0.0.1", proxy.getLocalPort())))
+                        .succeedsWithin(Duration.ofSeconds(20))
+                        .isInstanceOf(DialOutcome.Refused.class);
+            }
+        }
+    }
+
+    private static void closeEachConnection(ServerSocket server) {
+        try {
+            while (true) {
+                server.accept().close();
+            }
+        } catch (IOException _) {
+            // The test has closed the server.
+        }
     }
 
     @Test
