@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With DNS rebinding, a page points its own name at this machine. It then has the node's origin and could read
  * everything. This is detected by a Host header that is not a name of this machine. An IP address as host involves no
- * DNS lookup, so it may always read.
+ * DNS lookup, so it is always accepted. The wallet calls nodes by address, also through a sidecar on loopback.
  */
 @ApplicationScoped
 class BrowserGuard {
@@ -45,8 +45,7 @@ class BrowserGuard {
 
     /** Checks a read-only request and returns the reason if it is rejected. Browsers always send a host. */
     Optional<String> judgeReading(RequestOrigin origin) {
-        String name = origin.hostName();
-        return name.isEmpty() || isAddress(name) ? Optional.empty() : judgeName(origin);
+        return origin.hostName().isEmpty() ? Optional.empty() : judgeName(origin);
     }
 
     /** Checks the origin of a modifying request. */
@@ -64,7 +63,7 @@ class BrowserGuard {
     }
 
     private Optional<String> judgeName(RequestOrigin origin) {
-        if (origin.isUnderForeignName(settings.allowedHosts())) {
+        if (origin.isUnderForeignName(settings.allowedHosts()) && !isAddress(origin.hostName())) {
             return Optional.of("this call comes from this machine, but its Host header is not a name of this machine: "
                     + "use localhost, or add the name to rensa.api.allowed-hosts");
         }

@@ -24,6 +24,8 @@ class BrowserGuardTest {
         "LOCALHOST, , true",
         "node.example:443, , true",
         "localhost:8080, http://localhost:8080, true",
+        "10.244.1.7:8080, , true",
+        "[fd00::7]:8080, , true",
         "rensa-node-0.rensa:8080, , false",
         "10.0.0.7:8080, http://10.0.0.7:8080, false"
     })
@@ -65,6 +67,7 @@ class BrowserGuardTest {
         "127.0.0.1.evil.example:8080, , true",
         "localhost.evil.example, , true",
         "'', , true",
+        "10.0.0.7:8080, http://evil.example, true",
         "10.0.0.7:8080, http://evil.example, false"
     })
     void shouldRefuseWhatAForeignPageSends(String host, String origin, boolean local) {

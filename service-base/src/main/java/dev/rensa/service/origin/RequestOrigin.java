@@ -27,6 +27,9 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     /** Header prefixes of reverse proxies and service mesh sidecars. */
     private static final List<String> FORWARDING_PREFIXES = List.of("x-forwarded-", "x-envoy-", "l5d-");
 
+    /** The address from which Istio's sidecar passes on the calls of other pods. Local programs never get it. */
+    private static final String SIDECAR = "127.0.0.6";
+
     private static final Pattern LOOPBACK_NAME =
             Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)]");
 
@@ -74,7 +77,11 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
 
     /** Whether the request comes from a local client, and not from a local proxy for a remote one. */
     public boolean isOfThisMachine() {
-        return isOnLoopback() && !forwarded;
+        return mayBeLocal() && !forwarded;
+    }
+
+    private boolean mayBeLocal() {
+        return isOnLoopback() && !address.equals(SIDECAR);
     }
 
     /**
@@ -104,7 +111,7 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
      */
     public boolean isUnderForeignName(Set<String> allowedHosts) {
         String name = hostName();
-        return isOnLoopback() && !LOOPBACK_NAME.matcher(name).matches() && !allowedHosts.contains(name);
+        return mayBeLocal() && !LOOPBACK_NAME.matcher(name).matches() && !allowedHosts.contains(name);
     }
 
     /** The host in lower case, without its port; an IPv6 address keeps its brackets. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +115,14 @@ class RequestOriginTest {
         assertThat(new RequestOrigin("10.0.0.9", host, Optional.empty(), false).isUnderForeignName(ALLOWED))
                 .as("over the network")
                 .isFalse();
+    }
+
+    @Test
+    void shouldTreatCallsThroughIstiosSidecarAsCallsOverTheNetwork() {
+        RequestOrigin call = new RequestOrigin("127.0.0.6", "rensa-wallet:8090", Optional.empty(), false);
+
+        assertThat(call.isUnderForeignName(ALLOWED)).isFalse();
+        assertThat(call.isOfThisMachine()).isFalse();
     }
 
     private static RequestOrigin from(String address, boolean forwarded) {
