@@ -82,7 +82,7 @@ process_start() {
             "-Drensa.discovery.probe.ports=$peer_port-$((peer_port + MAX_NODES - 1))" \
             "-Drensa.lab.enabled=$(settings_lab)"
             group=$(home_peer_group)
-            [ -z "$group" ] || set -- "$@" "-Drensa.peer.group=$group"
+            [ -z "$group" ] || set -- "$@" "-Drensa.peer.group=$group" -Drensa.peer.admit-ungrouped=true
             [ -z "$(genesis_file)" ] || set -- "$@" "-Drensa.genesis-file=$(genesis_file)"
             ;;
         *) set -- -Xmx256m "$@" "-Drensa.$name.nodes=$(service_node_urls)" ;;

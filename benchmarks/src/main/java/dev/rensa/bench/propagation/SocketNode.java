@@ -72,6 +72,7 @@ final class SocketNode implements AutoCloseable {
                 vertx,
                 new PeerTransportConfig(
                         chain.networkHash(),
+                        Optional.empty(),
                         "127.0.0.1",
                         0,
                         Optional.empty(),

@@ -93,6 +93,10 @@ public interface NodeConfig {
         /** Any text; if set, the node connects only to nodes of the same genesis that have the same text here. */
         Optional<String> group();
 
+        /** Whether a node with a group admits nodes without one that dial it. */
+        @WithDefault("false")
+        boolean admitUngrouped();
+
         Tls tls();
     }
 

@@ -69,6 +69,7 @@ final class NodeSettings {
         try {
             return new PeerTransportConfig(
                     PeerGroup.identify(network, peer.group()),
+                    peer.admitUngrouped() ? Optional.of(network) : Optional.empty(),
                     peer.host(),
                     peer.port(),
                     peer.advertisedHost(),

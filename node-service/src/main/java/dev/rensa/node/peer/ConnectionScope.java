@@ -59,7 +59,7 @@ record ConnectionScope(
                 purpose != ConnectionPurpose.ACCEPTED,
                 own,
                 binding,
-                hello -> judge(hello, remote),
+                hello -> judge(hello, purpose, remote),
                 key -> purpose == ConnectionPurpose.FEELER
                         ? Optional.of(LinkTable.enough())
                         : links.judgeProven(key, link));
@@ -85,8 +85,10 @@ record ConnectionScope(
      * P-7 and P-8 of docs/protocol-peers.md: the peer must have the same network and group, must not be this node, and
      * must be on the allow-list if one is set.
      */
-    private Optional<Rejection> judge(Hello hello, PeerAddress remote) {
-        if (!hello.network().equals(config.network())) {
+    private Optional<Rejection> judge(Hello hello, ConnectionPurpose purpose, PeerAddress remote) {
+        boolean isGuest =
+                purpose == ConnectionPurpose.ACCEPTED && config.ungrouped().equals(Optional.of(hello.network()));
+        if (!isGuest && !hello.network().equals(config.network())) {
             String detail = remote + " belongs to network " + hello.network() + ", this node to " + config.network()
                     + "; they differ in their genesis or in rensa.peer.group";
             log.info(() -> "refused a node of another network: " + detail);

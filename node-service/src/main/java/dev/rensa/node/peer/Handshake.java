@@ -57,12 +57,13 @@ final class Handshake {
 
     private final NodeIdentity identity;
     private final boolean dialed;
-    private final byte[] ownHello;
+    private final Hello own;
     private final byte[] binding;
     private final Function<Hello, Optional<Rejection>> judgeHello;
     private final Function<NodeKey, Optional<Rejection>> judgeProven;
 
     private Awaits awaits = Awaits.HELLO;
+    private byte[] ownHello;
     private byte[] theirHello = {};
     private @Nullable Hello their;
     private boolean proven;
@@ -84,6 +85,7 @@ final class Handshake {
             Function<NodeKey, Optional<Rejection>> judgeProven) {
         this.identity = identity;
         this.dialed = dialed;
+        this.own = own;
         this.ownHello = own.toBytes();
         this.binding = binding.clone();
         this.judgeHello = judgeHello;
@@ -145,6 +147,10 @@ final class Handshake {
         Optional<Rejection> refusal = judgeHello.apply(hello);
         if (dialed) {
             return refusal.map(Step::refuse).orElseGet(Step::reply);
+        }
+        if (refusal.filter(why -> why.reason() == RejectionReason.WRONG_GENESIS).isEmpty()) {
+            // P-7: a dialer without a group accepts only its own value.
+            ownHello = own.in(hello.network()).toBytes();
         }
         return refusal.map(why -> Step.refuse(why, greeting())).orElseGet(() -> Step.reply(greeting(), ownProof()));
     }

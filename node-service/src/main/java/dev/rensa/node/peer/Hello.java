@@ -56,6 +56,11 @@ record Hello(
             + BlockHash.LENGTH
             + Work.LENGTH;
 
+    /** The same hello with another value for the network. */
+    Hello in(BlockHash other) {
+        return new Hello(other, nodeKey, challenge, listenPort, listenHost, name, agent, tip);
+    }
+
     byte[] toBytes() {
         return new ByteWriter(MAX_BYTES)
                 .writeInt(MAGIC)

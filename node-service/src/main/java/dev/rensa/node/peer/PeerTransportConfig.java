@@ -8,6 +8,7 @@ import java.util.Set;
  * The settings of the peer transport.
  *
  * @param network the result of {@link PeerGroup#identify}; nodes of another network are refused
+ * @param ungrouped the hash of block 0, if nodes without a group may dial this node although it has one
  * @param bindHost address to listen on, {@code 0.0.0.0} or {@code ::} for all
  * @param bindPort 0 lets the system choose
  * @param advertisedHost name or address that others should dial; empty: where our connections come from
@@ -20,6 +21,7 @@ import java.util.Set;
  */
 public record PeerTransportConfig(
         BlockHash network,
+        Optional<BlockHash> ungrouped,
         String bindHost,
         int bindPort,
         Optional<String> advertisedHost,

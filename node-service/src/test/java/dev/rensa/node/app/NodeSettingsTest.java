@@ -48,6 +48,14 @@ class NodeSettingsTest {
     }
 
     @Test
+    void shouldAdmitNodesWithoutAGroupOnlyIfToldTo() {
+        assertThat(transport(Map.of("rensa.peer.group", "blue")).ungrouped()).isEmpty();
+        assertThat(transport(Map.of("rensa.peer.group", "blue", "rensa.peer.admit-ungrouped", "true"))
+                        .ungrouped())
+                .contains(BlockHash.ZERO);
+    }
+
+    @Test
     void shouldRefuseAListWithSomethingElseInItInsteadOfAllowingLess() {
         assertThatThrownBy(() -> transport(Map.of("rensa.peer.allowed-keys", ANNE + ",bill")))
                 .isInstanceOf(CannotStartException.class)

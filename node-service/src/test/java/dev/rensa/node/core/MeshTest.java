@@ -215,6 +215,7 @@ class MeshTest {
             InstantSource clock = () -> Instant.ofEpochMilli(nowMillis.get());
             PeerTransportConfig config = new PeerTransportConfig(
                     PeerNode.NETWORK,
+                    Optional.empty(),
                     "127.0.0.1",
                     0,
                     advertisedHost,

@@ -93,8 +93,28 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
             Set<NodeKey> allowed,
             Optional<PeerTls> tls,
             Place place) {
+        return start(vertx, key, network, Optional.empty(), limits, allowed, tls, place);
+    }
+
+    /** Starts a node of a group in the test network, which admits nodes without a group. */
+    static PeerNode startAdmitting(Vertx vertx, int key, String group) {
+        BlockHash network = PeerGroup.identify(NETWORK, Optional.of(group));
+        Place place = new Place("127.0.0.1", 0, new HostLookups());
+        return start(vertx, key, network, Optional.of(NETWORK), LIMITS, Set.of(), Optional.empty(), place);
+    }
+
+    private static PeerNode start(
+            Vertx vertx,
+            int key,
+            BlockHash network,
+            Optional<BlockHash> ungrouped,
+            PeerLimits limits,
+            Set<NodeKey> allowed,
+            Optional<PeerTls> tls,
+            Place place) {
         PeerTransportConfig config = new PeerTransportConfig(
                 network,
+                ungrouped,
                 place.host(),
                 place.port(),
                 Optional.empty(),

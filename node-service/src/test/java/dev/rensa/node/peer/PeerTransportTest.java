@@ -125,6 +125,17 @@ class PeerTransportTest {
         assertThat(reason(ungrouped.dial(blue))).isEqualTo(RejectionReason.WRONG_GENESIS);
     }
 
+    @Test
+    void shouldAdmitANodeWithoutAGroupThatDialsButNoOtherGroup() {
+        PeerNode blue = kept(PeerNode.startAdmitting(VERTX, 1, "blue"));
+        PeerNode green = kept(PeerNode.startAdmitting(VERTX, 2, "green"));
+        PeerNode ungrouped = node(3);
+
+        assertThat(reason(blue.dial(ungrouped))).isEqualTo(RejectionReason.WRONG_GENESIS);
+        assertThat(reason(green.dial(blue))).isEqualTo(RejectionReason.WRONG_GENESIS);
+        assertThat(ungrouped.dial(blue)).isEqualTo(new DialOutcome.Connected(blue.key()));
+    }
+
     private static PeerNode grouped(int key, String group) {
         BlockHash network = PeerGroup.identify(PeerNode.NETWORK, Optional.of(group));
         return PeerNode.start(VERTX, key, network, PeerNode.LIMITS, Set.of());
@@ -433,6 +444,7 @@ class PeerTransportTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             PeerTransportConfig config = new PeerTransportConfig(
                     PeerNode.NETWORK,
+                    Optional.empty(),
                     "127.0.0.1",
                     taken.getLocalPort(),
                     Optional.empty(),
