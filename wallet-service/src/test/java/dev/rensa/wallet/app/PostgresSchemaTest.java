@@ -1,8 +1,12 @@
 package dev.rensa.wallet.app;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.rensa.fixture.TestPostgres;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The same migrations on PostgreSQL. */
@@ -13,6 +17,16 @@ class PostgresSchemaTest extends SchemaTest {
     @BeforeEach
     void makeADatabase() {
         source.setUrl(TestPostgres.shared().freshUrl());
+    }
+
+    @Test
+    void shouldNameARefusedLoginAndNotAdviseAnEmptyDatabase() {
+        source.setUser("stranger");
+
+        assertThatThrownBy(() ->
+                        Schema.migrate(Flyway.configure().dataSource(source).load(), "an empty database"))
+                .hasMessageContaining("stranger")
+                .hasMessageNotContaining("an empty database");
     }
 
     @Override
