@@ -23,6 +23,8 @@ class HouseRulesTest extends PackageRules {
                         Set.of(),
                         "nativeimage",
                         Set.of(),
+                        "secret",
+                        Set.of(),
                         "loop",
                         Set.of()));
     }

@@ -1,17 +1,21 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.service.database.LockFile;
+import dev.rensa.service.secret.LiteralSecrets;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultRecord;
+import dev.rensa.wallet.key.VaultStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
 
 /** The wallet's directory on disk. */
 final class DataDirectory {
@@ -75,10 +79,38 @@ final class DataDirectory {
     }
 
     /**
+     * Opens the vault, and creates it on first start. A released version read dollar signs in the passphrase as
+     * expressions, and a vault that it sealed opens with the result. It is not sealed again, because an expression may
+     * have been the secret part.
+     */
+    Vault openVault(Config settings, WalletConfig config, VaultStore store, SecureRandom random, Clock clock) {
+        Optional<MasterSecret> secret = masterSecret(config, store.load(), random);
+        try {
+            return Vault.open(store, secret, random, clock);
+        } catch (VaultException e) {
+            Optional<String> expanded = LiteralSecrets.expanded(settings, "rensa.wallet.passphrase");
+            Path generated = directory.resolve(GENERATED_SECRET);
+            if (expanded.equals(config.passphrase()) || (expanded.isEmpty() && !Files.exists(generated))) {
+                throw e;
+            }
+            // An expression without a value counted as no passphrase.
+            MasterSecret former =
+                    expanded.map(MasterSecret::ofPassphrase).orElseGet(() -> MasterSecret.ofFile(generated));
+            Vault vault = Vault.open(store, Optional.of(former), random, clock);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the vault is not sealed with rensa.wallet.passphrase as it is written, because an earlier version "
+                            + "changed its dollar signs. Keep the setting until you have sent the passphrase to "
+                            + "POST /vault/passphrase");
+            return vault;
+        }
+    }
+
+    /**
      * Returns the configured secret, or the one in the data directory. Returns none if the vault needs a passphrase
      * that is not configured.
      */
-    Optional<MasterSecret> masterSecret(WalletConfig config, Optional<VaultRecord> vault, SecureRandom random) {
+    private Optional<MasterSecret> masterSecret(WalletConfig config, Optional<VaultRecord> vault, SecureRandom random) {
         if (config.passphrase().isPresent() && config.masterSecretFile().isPresent()) {
             throw new VaultException(
                     "both rensa.wallet.passphrase and rensa.wallet.master-secret-file are set: choose one");

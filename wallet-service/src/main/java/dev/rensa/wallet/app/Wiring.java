@@ -7,7 +7,6 @@ import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.Vault;
-import dev.rensa.wallet.key.VaultStore;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
@@ -46,6 +45,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.flywaydb.core.Flyway;
 
@@ -148,9 +148,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    Vault vault(Database database, DataDirectory directory) {
-        VaultStore vaults = new JdbcVaultStore(database);
-        return Vault.open(vaults, directory.masterSecret(config, vaults.load(), random), random, clock);
+    Vault vault(Database database, DataDirectory directory, Config settings) {
+        return directory.openVault(settings, config, new JdbcVaultStore(database), random, clock);
     }
 
     @Produces

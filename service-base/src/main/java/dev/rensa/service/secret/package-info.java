@@ -1,0 +1,5 @@
+/// How secrets in the configuration are read.
+@NullMarked
+package dev.rensa.service.secret;
+
+import org.jspecify.annotations.NullMarked;
