@@ -28,7 +28,7 @@
             <artifactId>quarkus-rest-client-jackson</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- Only services with a database bring these two. -->
+        <!-- Only services with a database bring these three. -->
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-agroal</artifactId>
@@ -37,6 +37,17 @@
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-flyway</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <!-- The static checks read the annotations of PostgreSQL's driver. -->
+        <dependency>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
             <scope>provided</scope>
         </dependency>
         <!-- The builder of native programs brings it. -->

@@ -42,6 +42,7 @@ import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.PatientMigration;
+import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeSources;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
@@ -111,7 +112,7 @@ class Wiring {
             String remedy = "empty the database " + config.postgresql().url()
                     + ", or name an empty one with rensa.explorer.postgresql.url";
             PatientMigration.run(postgresqlSchema.get(), postgresql.get(), schema -> Schema.migrate(schema, remedy));
-            return new Database(postgresql.get());
+            return new Database(PoolerCheck.install(postgresql.get()));
         }
         dataDirectory.take();
         Schema.migrate(

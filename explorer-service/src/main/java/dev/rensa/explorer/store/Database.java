@@ -48,8 +48,8 @@ public final class Database {
             return DatabaseTransaction.run(
                     source,
                     connection -> {
-                        execute(connection, dialect.beforeWriting());
                         connection.setAutoCommit(false);
+                        execute(connection, dialect.beforeWriting());
                     },
                     work,
                     Connection::commit,

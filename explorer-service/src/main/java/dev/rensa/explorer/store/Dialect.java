@@ -6,7 +6,7 @@ enum Dialect {
     SQLITE("PRAGMA cache_size = -65536", "DELETE FROM ", ""),
     /** Commits need not wait for the disk. Data lost in a server crash is fetched from the nodes again. */
     POSTGRESQL(
-            "SET synchronous_commit = off",
+            "SET LOCAL synchronous_commit = off",
             "TRUNCATE TABLE ",
             "CAST(EXTRACT(EPOCH FROM clock_timestamp()) * 1000 AS BIGINT)");
 
@@ -24,7 +24,7 @@ enum Dialect {
         return name.startsWith("PostgreSQL") ? POSTGRESQL : SQLITE;
     }
 
-    /** Makes a connection ready for a large write. */
+    /** Makes a transaction ready for a large write. Behind a pooler, settings of a session would reach other clients. */
     String beforeWriting() {
         return beforeWriting;
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.app;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.PatientMigration;
+import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.backup.Backups;
@@ -109,7 +110,7 @@ class Wiring {
                     postgresqlSchema.get(),
                     postgresql.get(),
                     schema -> Schema.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
-            return new Database(postgresql.get());
+            return new Database(PoolerCheck.install(postgresql.get()));
         }
         directory.lock();
         Schema.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");

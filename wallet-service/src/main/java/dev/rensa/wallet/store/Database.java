@@ -22,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** Runs the transactions and queries of the stores. Thread-safe. */
 public final class Database {
 
+    /**
+     * A replica that is paused within a transaction must not block the others. Each transaction sets the limit, because
+     * a pooler keeps no settings of a session.
+     */
+    private static final String LIMIT_PAUSES = "SET LOCAL idle_in_transaction_session_timeout = '10s'";
+
     private final DataSource source;
 
     private final Dialect dialect;
@@ -91,7 +97,12 @@ public final class Database {
             writing.lock();
         }
         try {
-            T result = DatabaseTransaction.run(source, work);
+            T result = DatabaseTransaction.run(source, connection -> {
+                if (dialect.isShared()) {
+                    execute(connection, LIMIT_PAUSES);
+                }
+                return work.with(connection);
+            });
             failure = null;
             return result;
         } catch (SQLException e) {
