@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** SIGTERM to a wallet or an explorer that is connecting to the address of a pod that no longer exists. */
 class StopWithoutNodeIT {
 
-    /** Quarkus by itself waits at least 10 s for a blocked thread. */
-    private static final Duration STOP_BOUND = Duration.ofSeconds(9);
+    /** A service that waited for a blocked thread would stay this long, far beyond the bound. */
+    private static final String LONG_WAIT = "600s";
 
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final int TERMINATED = 143;
@@ -65,7 +65,11 @@ class StopWithoutNodeIT {
                             prefix + ".data-dir",
                             directory.resolve("data").toString(),
                             prefix + ".connect-timeout",
-                            "60s",
+                            LONG_WAIT,
+                            "quarkus.thread-pool.shutdown-interrupt",
+                            LONG_WAIT,
+                            "quarkus.thread-pool.shutdown-timeout",
+                            LONG_WAIT,
                             prefix + ".nodes",
                             "http://127.0.0.1:%d,http://127.0.0.1:%d"
                                     .formatted(gone.getLocalPort(), silent.getLocalPort())));
@@ -73,7 +77,7 @@ class StopWithoutNodeIT {
             try (Socket _ = silent.accept()) {
                 process.awaitLive(ports.getLast(), BOUND);
 
-                assertThat(process.terminate(STOP_BOUND)).isEqualTo(TERMINATED);
+                assertThat(process.terminate(BOUND)).isEqualTo(TERMINATED);
             } finally {
                 process.kill();
             }

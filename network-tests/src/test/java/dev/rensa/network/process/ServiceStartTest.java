@@ -55,7 +55,7 @@ class ServiceStartTest {
         log("node-1", "");
 
         var outcome = await("""
-                (kill -KILL "$BASHPID") &
+                sh -c 'kill -KILL $$' &
                 mkdir -p "$home/run"
                 echo $! >"$home/run/node-1.pid"
                 process_is_healthy() { return 1; }
@@ -65,30 +65,27 @@ class ServiceStartTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
     }
 
+    /** A terminal sends the interrupt to the script and to everything that the script has started. */
     @Test
     void shouldLeaveTheServiceRunningWhenCtrlCEndsTheWaiting() throws IOException {
         Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nwhile :; do sleep 0.1; done\n");
+        Files.writeString(java, "#!/bin/sh\nkill -INT $$\necho the wallet runs\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
 
         var outcome = run("""
+                # A test run in the background ignores SIGINT, and would pass that on. GNU env can restore the signal.
+                if [ $# = 0 ] && env --default-signal=INT true 2>/dev/null; then
+                    exec env --default-signal=INT "$0" restored
+                fi
                 for part in build settings; do . "$root/scripts/$part.sh"; done
                 JAVA_HOME=$home/jdk
                 settings_load
-                # A terminal gives the interrupt to the whole process group, here that of the part in parentheses.
-                set -m
-                (
-                    set +m
-                    trap 'say "the waiting has ended"' INT
-                    process_start wallet
-                    kill -INT -- "-$BASHPID"
-                ) &
-                wait $! || true
-                process_id wallet >/dev/null && say "the wallet runs"
-                process_kill wallet
+                process_start wallet
+                wait
+                cat "$(process_log wallet)"
                 """);
 
-        assertThat(outcome.output()).isEqualTo("the waiting has ended\nthe wallet runs\n");
+        assertThat(outcome.output()).isEqualTo("the wallet runs\n");
     }
 
     private void log(String name, String text) throws IOException {

@@ -120,11 +120,17 @@ class RobustnessTest {
             Heartbeat writer = bench.engine().writer().heartbeat();
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> rounds.silentMillis() > 300);
 
+            long began = System.nanoTime();
             bench.round();
 
-            assertThat(rounds.silentMillis()).isLessThan(300);
+            assertThat(rounds.silentMillis()).isLessThanOrEqualTo(millisSince(began));
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() > 300);
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() < 300);
+            long idle = System.nanoTime();
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> writer.silentMillis() <= millisSince(idle));
         }
+    }
+
+    private static long millisSince(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos).toMillis() + 1;
     }
 }
