@@ -26,15 +26,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ChainAuditTest {
     private static final long NOW = TestNetwork.START_MILLIS + 1_000_000_000L;
 
-    private final RandomTree tree = new RandomTree(20_261_121, 60, 4);
+    /** Mining it takes most of the time, and no test changes it. */
+    private static final RandomTree TREE = new RandomTree(20_261_121, 60, 4);
+
     private final InMemoryStorage storage = new InMemoryStorage();
     private Chain chain;
     private Block head;
 
     @BeforeEach
     void live() {
-        chain = Chain.open(tree.network().genesis(), storage, 1_000);
-        tree.blocks().forEach(block -> chain.acceptBlock(block, NOW));
+        chain = Chain.open(TREE.network().genesis(), storage, 1_000);
+        TREE.blocks().forEach(block -> chain.acceptBlock(block, NOW));
         head = chain.block(chain.head().hash()).orElseThrow();
     }
 
@@ -50,7 +52,7 @@ class ChainAuditTest {
     @Test
     void shouldPassAChainThatKeepsOnlyTheLastUndoRecords() {
         InMemoryStorage shallow = new InMemoryStorage();
-        Chain kept = Chain.open(tree.network().genesis(), shallow, 2);
+        Chain kept = Chain.open(TREE.network().genesis(), shallow, 2);
         for (long height = 1; height <= head.height(); height++) {
             BlockHash hash = chain.canonicalHash(height).orElseThrow();
             kept.acceptBlock(chain.block(hash).orElseThrow(), NOW);
@@ -71,7 +73,7 @@ class ChainAuditTest {
 
     @Test
     void shouldPassAnInvalidBranch() {
-        Block tip = tree.blocks().stream()
+        Block tip = TREE.blocks().stream()
                 .filter(block -> !isCanonical(block))
                 .max(Comparator.comparingLong(Block::height))
                 .orElseThrow();
@@ -108,13 +110,13 @@ class ChainAuditTest {
                 .hasMessageContaining(damage.sentence);
     }
 
-    private static long audit(ChainStorage storage, AuditProgress progress, RandomTree tree) {
+    private static long audit(ChainStorage storage, AuditProgress progress, RandomTree source) {
         ChainAudit audit = new ChainAudit(
-                tree.network().genesis(),
+                source.network().genesis(),
                 storage,
                 new InMemoryStorage(),
                 progress,
-                new ProofOfWork(tree.network().genesis()));
+                new ProofOfWork(source.network().genesis()));
         audit.checkHeaders();
         assertThat(audit.begin()).hasValue(0);
         for (long height = 1; height <= audit.headHeight(); height++) {
@@ -124,7 +126,7 @@ class ChainAuditTest {
     }
 
     private void audit(ChainStorage audited, AuditProgress progress) {
-        assertThat(audit(audited, progress, tree))
+        assertThat(audit(audited, progress, TREE))
                 .isEqualTo(StoredState.accounts(storage).size());
     }
 
@@ -141,7 +143,7 @@ class ChainAuditTest {
     }
 
     private Block fork() {
-        return tree.blocks().stream()
+        return TREE.blocks().stream()
                 .filter(block -> !isCanonical(block)
                         && !block.transactions().isEmpty()
                         && record(block.hash()).hasBody())
@@ -159,7 +161,7 @@ class ChainAuditTest {
         HEAD_ELSEWHERE("the stored head is") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
-                Block fork = test.tree.blocks().stream()
+                Block fork = TREE.blocks().stream()
                         .filter(block -> !test.isCanonical(block) && block.height() < test.head.height())
                         .findFirst()
                         .orElseThrow();
@@ -228,7 +230,7 @@ class ChainAuditTest {
         BODY_OF_ANOTHER("breaks a rule: wrong-transactions-root") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
-                Block block = test.tree.blocks().stream()
+                Block block = TREE.blocks().stream()
                         .filter(some ->
                                 test.isCanonical(some) && !some.transactions().isEmpty())
                         .findFirst()

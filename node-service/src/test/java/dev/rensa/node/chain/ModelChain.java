@@ -3,7 +3,6 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
@@ -14,18 +13,25 @@ import dev.rensa.protocol.work.Work;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A naive model of the rules that keeps all accounts after every block, and a miner for tests: it builds valid blocks
  * on any parent, and broken ones on request. Blocks have the network's initial target.
  */
 public final class ModelChain {
+    /** Most parts of the state tree are empty in a test, and need to be hashed only once. */
+    private static final int PART_BUCKETS = 32;
+
+    private static final Hash EMPTY_PART = part(0, Map.of());
+
     private final Genesis genesis;
     private final Map<BlockHash, Node> nodes = new HashMap<>();
     private final Block block0;
@@ -151,21 +157,24 @@ public final class ModelChain {
 
     /** The state root as docs/protocol.md says it, with nothing saved. */
     public static Hash stateRoot(SortedMap<PublicKey, Account> accounts) {
-        List<List<byte[]>> buckets = new ArrayList<>();
-        for (int i = 0; i < 65_536; i++) {
-            buckets.add(new ArrayList<>(0));
-        }
+        Map<Integer, List<byte[]>> buckets = new HashMap<>();
         accounts.forEach((key, account) -> {
             byte[] bytes = key.toBytes();
-            buckets.get(((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff))
+            buckets.computeIfAbsent(((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff), _ -> new ArrayList<>())
                     .add(ByteBuffer.allocate(48)
                             .put(bytes)
                             .putLong(account.balance().mon())
                             .putLong(account.nextNonce())
                             .array());
         });
-        List<Bytes32> roots = new ArrayList<>();
-        buckets.forEach(bucket -> roots.add(MerkleTree.rootOfBytes(bucket)));
-        return MerkleTree.root(roots);
+        List<Hash> parts = new ArrayList<>(Collections.nCopies(65_536 / PART_BUCKETS, EMPTY_PART));
+        buckets.keySet().forEach(bucket -> parts.set(bucket / PART_BUCKETS, part(bucket / PART_BUCKETS, buckets)));
+        return MerkleTree.rootOfParts(parts);
+    }
+
+    private static Hash part(int index, Map<Integer, List<byte[]>> buckets) {
+        return MerkleTree.root(IntStream.range(index * PART_BUCKETS, (index + 1) * PART_BUCKETS)
+                .mapToObj(bucket -> MerkleTree.rootOfBytes(buckets.getOrDefault(bucket, List.of())))
+                .toList());
     }
 }
