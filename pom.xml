@@ -20,7 +20,6 @@
 
     <modules>
         <module>protocol</module>
-        <module>test-fixtures</module>
         <module>service-base</module>
         <module>node-service</module>
         <module>wallet-service</module>
@@ -77,12 +76,19 @@
         <test.log.manager>java.util.logging.LogManager</test.log.manager>
         <!-- Filled by Quarkus with what it needs; empty elsewhere. -->
         <argLine/>
+        <!-- Most tests end before the optimising compiler pays off. The node's tests and the benchmarks switch it on. -->
+        <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
         <!-- JNI (secp256k1, RocksDB, SQLite) is ours to use; without these flags each test run warns about it. The simple
-             collector leaves the cores to the tests. PostgreSQL's driver asserts that its connection lives, which tests end. -->
-        <test.jvm.arguments>-XX:+UseSerialGC -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+             collector leaves the cores to the tests, and the sizes spare it a full collection for each application that Quarkus
+             loads. PostgreSQL's driver asserts that its connection lives, which tests end. -->
+        <test.jvm.arguments>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=1g ${test.jvm.compiler} -da:org.postgresql... --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
 
-        <!-- For a quick build without static analysis: -Derrorprone.main=-parameters -Derrorprone.test=-parameters -->
+        <!-- The JUnit tags that select *Test and *IT classes; see the profiles quick and rest. -->
+        <test.tags>any() | none()</test.tags>
+        <it.tags>!(cluster | images)</it.tags>
+
         <errorprone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.rensa</errorprone.main>
+        <!-- Tests pass null on purpose, to see it refused. -->
         <errorprone.test>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-test-sources/.* -Xep:NullAway:OFF</errorprone.test>
     </properties>
 
@@ -294,49 +300,7 @@
                     <version>${compiler-plugin.version}</version>
                     <configuration>
                         <showWarnings>true</showWarnings>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${error-prone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>default-compile</id>
-                            <configuration>
-                                <compilerArgs>
-                                    <!-- Off: what libraries' class files and unclaimed annotations are to blame for. -->
-                                    <arg>-Xlint:all,-processing,-classfile</arg>
-                                    <arg>-Werror</arg>
-                                    <arg>-XDcompilePolicy=simple</arg>
-                                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                    <arg>--should-stop=ifError=FLOW</arg>
-                                    <arg>${errorprone.main}</arg>
-                                </compilerArgs>
-                            </configuration>
-                        </execution>
-                        <execution>
-                            <id>default-testCompile</id>
-                            <configuration>
-                                <compilerArgs>
-                                    <arg>-Xlint:all,-processing,-classfile</arg>
-                                    <arg>-Werror</arg>
-                                    <arg>-XDcompilePolicy=simple</arg>
-                                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                    <arg>--should-stop=ifError=FLOW</arg>
-                                    <!-- Tests pass null on purpose, to see it refused. -->
-                                    <arg>${errorprone.test}</arg>
-                                </compilerArgs>
-                            </configuration>
-                        </execution>
-                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -349,6 +313,8 @@
                     <version>${surefire-plugin.version}</version>
                     <configuration>
                         <argLine>@{argLine} ${test.jvm.arguments}</argLine>
+                        <groups>${test.tags}</groups>
+                        <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <!-- A failing test must show its seed and its whole cause. -->
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
@@ -363,6 +329,8 @@
                     <version>${surefire-plugin.version}</version>
                     <configuration>
                         <argLine>@{argLine} ${test.jvm.arguments}</argLine>
+                        <groups>${it.tags}</groups>
+                        <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log.manager}</java.util.logging.manager>
@@ -387,8 +355,6 @@
                         <execution>
                             <goals>
                                 <goal>build</goal>
-                                <goal>generate-code</goal>
-                                <goal>generate-code-tests</goal>
                             </goals>
                         </execution>
                     </executions>
@@ -425,33 +391,125 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
-            <plugin>
-                <groupId>com.diffplug.spotless</groupId>
-                <artifactId>spotless-maven-plugin</artifactId>
-                <version>${spotless-plugin.version}</version>
-                <configuration>
-                    <java>
-                        <palantirJavaFormat>
-                            <version>${palantir-java-format.version}</version>
-                            <style>PALANTIR</style>
-                        </palantirJavaFormat>
-                    </java>
-                </configuration>
-                <executions>
-                    <!-- Late, so that an inner loop of compile and test is not held up by layout. -->
-                    <execution>
-                        <id>format</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <!-- Maven downloads test dependencies even if it skips the tests. Every module therefore declares them in a profile of
+             this name, which -Dmaven.test.skip switches off. -->
+        <profile>
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <modules>
+                <module>test-fixtures</module>
+            </modules>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>io.quarkus.platform</groupId>
+                            <artifactId>quarkus-maven-plugin</artifactId>
+                            <executions>
+                                <!-- Resolves the application's dependencies once, instead of at each start in a test. -->
+                                <execution>
+                                    <id>test-model</id>
+                                    <goals>
+                                        <goal>generate-code-tests</goal>
+                                    </goals>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+        <!-- Compiler warnings, Error Prone, NullAway and the formatter. -Dunchecked neither runs nor downloads them. -->
+        <profile>
+            <id>checks</id>
+            <activation>
+                <property>
+                    <name>!unchecked</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${error-prone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs>
+                                        <!-- Two warnings are off, because only libraries cause them. -->
+                                        <arg>-Xlint:all,-processing,-classfile</arg>
+                                        <arg>-Werror</arg>
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>${errorprone.main}</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <configuration>
+                                    <compilerArgs>
+                                        <arg>-Xlint:all,-processing,-classfile</arg>
+                                        <arg>-Werror</arg>
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>${errorprone.test}</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <version>${spotless-plugin.version}</version>
+                        <configuration>
+                            <java>
+                                <palantirJavaFormat>
+                                    <version>${palantir-java-format.version}</version>
+                                    <style>PALANTIR</style>
+                                </palantirJavaFormat>
+                            </java>
+                        </configuration>
+                        <executions>
+                            <!-- Late, so that an inner loop of compile and test is not held up by layout. -->
+                            <execution>
+                                <id>format</id>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- ./rensa native -->
         <profile>
             <id>native</id>
@@ -466,7 +524,7 @@
                 <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
             </properties>
         </profile>
-        <!-- ./rensa images: beside each image stands the list of what is in it. -->
+        <!-- ./rensa images: also writes a software bill of materials for each image. -->
         <profile>
             <id>images</id>
             <build>
@@ -489,33 +547,21 @@
                 </pluginManagement>
             </build>
         </profile>
-        <!-- More than half of the tests in a few minutes: without services, simulations, killed processes and PostgreSQL. -->
+        <!-- ./rensa test: what needs only a JDK, and one run of real processes. CONTRIBUTING.md explains the tags. -->
         <profile>
-            <id>fast</id>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-surefire-plugin</artifactId>
-                            <configuration>
-                                <excludes>
-                                    <exclude>**/api/**</exclude>
-                                    <exclude>**/app/**</exclude>
-                                    <exclude>**/web/**</exclude>
-                                    <exclude>**/simulation/**</exclude>
-                                    <exclude>**/deploy/**</exclude>
-                                    <exclude>**/process/**</exclude>
-                                    <exclude>**/Postgres*</exclude>
-                                    <exclude>**/*Fuzz*</exclude>
-                                    <exclude>**/*Kill*</exclude>
-                                    <exclude>**/*Story*</exclude>
-                                </excludes>
-                            </configuration>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
-            </build>
+            <id>quick</id>
+            <properties>
+                <test.tags>!(postgres | browser | system | slow)</test.tags>
+                <it.tags>smoke</it.tags>
+            </properties>
+        </profile>
+        <!-- ./rensa test rest: everything else, and the simulations again, because they play more seeds here. -->
+        <profile>
+            <id>rest</id>
+            <properties>
+                <test.tags>postgres | browser | system | slow | simulation</test.tags>
+                <it.tags>!(smoke | cluster | images)</it.tags>
+            </properties>
         </profile>
         <!-- ./rensa bench builds it; nobody else waits for it. -->
         <profile>

@@ -17,6 +17,10 @@ cluster_test() {
         cluster_test_native "${@:2}"
         return
     fi
+    if [ "${1:-}" = --short ]; then
+        cluster_test_short "${@:2}"
+        return
+    fi
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --aot
     cluster_build_postgresql
     local tests='Cluster*IT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
@@ -28,9 +32,21 @@ cluster_test() {
         tests=ClusterIT,ClusterExamplesIT
     fi
     cluster_load "${images[@]}"
-    build_test_packaged "$tests" \
+    cluster_run "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
         "-Dcluster.released.chart=$released/helm/rensa" "$@"
+}
+
+# Installs the chart, runs helm test and deletes all pods.
+cluster_test_short() {
+    RENSA_TAG=$CLUSTER_TAG images_build --own-base
+    cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
+    cluster_run 'ClusterIT#shouldPassHelmTest*+shouldKeepItsIdentityWhenAllPodsAreDeleted' "-Dcluster.tag=$CLUSTER_TAG" "$@"
+}
+
+# One class runs at a time, because some tests disturb the whole cluster.
+cluster_run() {
+    test_packaged "$@" -Dit.tags=cluster -Dnetwork.forks=1
 }
 
 # The released version builds its images with its own script, once.
@@ -81,5 +97,5 @@ cluster_test_native() {
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --native
     cluster_build_postgresql
     cluster_load rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG"
-    build_test_packaged ClusterIT,ClusterExamplesIT "-Dcluster.tag=$CLUSTER_TAG" -Dcluster.values=native "$@"
+    cluster_run ClusterIT,ClusterExamplesIT "-Dcluster.tag=$CLUSTER_TAG" -Dcluster.values=native "$@"
 }

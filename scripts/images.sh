@@ -30,13 +30,14 @@ images_program() {
 }
 
 images_build() {
-    local services=() own_base=no form=jvm service
+    local services=() options=() own_base=no form=jvm service
     while [ $# -gt 0 ]; do
         case $form:$1 in
             *:node | *:wallet | *:explorer) services+=("$1") ;;
             *:--own-base) own_base=yes ;;
             jvm:--aot | jvm:--native) form=${1#--} ;;
-            *) fail "Usage: ./rensa images [--own-base] [--aot | --native] [node] [wallet] [explorer]" ;;
+            *:-D?*) options+=("$1") ;;
+            *) fail "Usage: ./rensa images [--own-base] [--aot | --native] [-DSETTING=VALUE] [node] [wallet] [explorer]" ;;
         esac
         shift
     done
@@ -54,6 +55,7 @@ images_build() {
             image_cache_add "${services[@]}"
             ;;
         native)
+            [ ${#options[@]} = 0 ] || fail "--native takes no -D options. Pass them in the variable MAVEN_ARGS."
             local RENSA_TAG=${RENSA_TAG:-$(images_tag native)}
             native_images "${services[@]}"
             ;;
@@ -66,22 +68,35 @@ images_build() {
     say "The contents of each image are listed in *-service/target/*-cyclonedx.json (CycloneDX)."
 }
 
+# The platform of the machine that runs the containers. Jib would choose x86-64 everywhere.
+images_platform() {
+    local field=.Architecture architecture
+    [ "${container_program##*/}" != podman ] || field=.Host.Arch
+    architecture=$("$container_program" info --format "{{$field}}" 2>/dev/null) || architecture=
+    case ${architecture:-$(uname -m)} in
+        *aarch64* | *arm64*) printf linux/arm64 ;;
+        *x86_64* | *amd64*) printf linux/amd64 ;;
+        *) fail "Images can be built for x86-64 and ARM64, but $container_program runs on ${architecture:-$(uname -m)}." ;;
+    esac
+}
+
 # Takes Maven modules.
 images_build_jvm() {
-    local modules=$* module
+    local modules=$* module platform
+    platform=$(images_platform) || exit 1
     # The SBOM of another version has another name, and would stay.
     for module in "$@"; do
         rm -f "$root/$module"/target/*-cyclonedx.json
     done
     set -- -Dquarkus.container-image.build=true "-Dquarkus.container-image.tag=$(images_tag)" \
-        "-Dquarkus.jib.docker-executable-name=$container_program"
+        "-Dquarkus.jib.docker-executable-name=$container_program" "-Dquarkus.jib.platforms=$platform"
     images_revision >/dev/null \
         && set -- "$@" "-Dquarkus.container-image.labels.\"org.opencontainers.image.revision\"=$(images_revision)"
     if [ "$own_base" = yes ]; then
         base_image_make
         set -- "$@" "-Dquarkus.jib.base-jvm-image=tar://$base_image"
     fi
-    build_maven --quiet -DskipTests -Pimages -pl "${modules// /,}" -am package "$@" \
+    build_product -Pimages -pl "${modules// /,}" -am "$@" ${options[@]+"${options[@]}"} \
         || fail "The images could not be built. The reason is above. Without access to a registry, use --own-base."
 }
 
@@ -96,7 +111,7 @@ kind_up() {
     command -v kind >/dev/null 2>&1 \
         || fail "kind is missing. https://kind.sigs.k8s.io explains how to install it."
     kind_tools
-    images_build
+    images_build node wallet explorer
     [ "$container_program" = docker ] || export KIND_EXPERIMENTAL_PROVIDER=$container_program
     kind get clusters 2>/dev/null | grep -qx rensa \
         || kind create cluster --config "$root/k8s/overlays/kind/cluster.yaml" --wait 180s || fail "The cluster could not be created."
@@ -118,6 +133,7 @@ kind_up() {
 # Copies the images into the cluster, by an archive, because kind asks docker alone for images.
 kind_load() {
     local service image archive=$home/images.tar
+    mkdir -p "$home"
     for service in node wallet explorer; do
         image=$(images_full_name "$service")
         # Podman adds to no archive that is there.

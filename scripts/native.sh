@@ -38,7 +38,7 @@ native_build() {
         fi
         say "Building the native $service. This takes 5 to 15 minutes and 8 GB of memory …"
         rm -f "$root/$service-service"/target/*-{runner,cyclonedx.json}
-        build_maven --quiet -Dmaven.test.skip -Dnative "$builder" -Pimages -pl "$service-service" -am package \
+        build_product -Dnative "$builder" -Pimages -pl "$service-service" -am \
             || fail "The native $service could not be built. The reason is above."
     done
 }
@@ -69,6 +69,6 @@ native_images() {
 native_test() {
     native_command
     build_if_needed
-    build_test_tools "$@"
-    RENSA_PACKAGING=native build_test_packaged "$NATIVE_TESTS" "$@"
+    test_tools_install "$@"
+    RENSA_PACKAGING=native test_packaged "$NATIVE_TESTS" "$@"
 }

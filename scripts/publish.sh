@@ -64,7 +64,7 @@ publish_with_jib() {
     [ -z "$plain" ] || options+=(-Dquarkus.container-image.insecure=true)
     say "Building and pushing the images …"
     rm -f "$root"/*-service/target/jib-image.digest "$root"/*-service/target/*-cyclonedx.json
-    build_maven --quiet -DskipTests -Pimages -pl node-service,wallet-service,explorer-service -am package "${options[@]}" \
+    build_maven -Dmaven.test.skip -Dunchecked -Pimages -pl node-service,wallet-service,explorer-service -am package "${options[@]}" \
         || fail "The images could not be pushed. The reason is above. A registry usually needs docker login first."
     for service in node wallet explorer; do
         publish_record "$service" "$(cat "$root/$service-service/target/jib-image.digest")"

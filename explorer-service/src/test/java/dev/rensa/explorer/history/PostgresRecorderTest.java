@@ -15,9 +15,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same on PostgreSQL, and with two explorers there. */
+@Tag("postgres")
 class PostgresRecorderTest extends RecorderTest {
 
     private static final Duration LEASE = Duration.ofSeconds(10);

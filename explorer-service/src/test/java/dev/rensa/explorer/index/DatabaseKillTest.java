@@ -19,10 +19,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL and the connections to it are killed at moments of their own while the index follows a chain that changes. */
+@Tag("postgres")
 class DatabaseKillTest {
 
     private static final int TRANSFERS = 10_000;
@@ -46,8 +48,8 @@ class DatabaseKillTest {
 
     @Test
     void shouldEqualAnIndexBuiltFromNothing() throws Exception {
-        long seed = Long.getLong("kill.seed", System.nanoTime());
-        System.out.println("kill.seed=" + seed);
+        long seed = Long.getLong("seed", System.nanoTime());
+        System.out.println("seed=" + seed);
         Random random = new Random(seed);
         try (TestPostgres server = TestPostgres.own();
                 ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {

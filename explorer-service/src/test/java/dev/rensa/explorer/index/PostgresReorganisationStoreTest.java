@@ -1,6 +1,9 @@
 package dev.rensa.explorer.index;
 
+import org.junit.jupiter.api.Tag;
+
 /** The same on PostgreSQL. */
+@Tag("postgres")
 class PostgresReorganisationStoreTest extends ReorganisationStoreTest {
 
     @Override

@@ -39,8 +39,8 @@ class ReorganisationStormTest {
 
     @Test
     void shouldEqualAnIndexBuiltFromNothing() throws SQLException {
-        long seed = Long.getLong("storm.seed", System.nanoTime());
-        System.out.println("storm.seed=" + seed);
+        long seed = Long.getLong("seed", System.nanoTime());
+        System.out.println("seed=" + seed);
         Random random = new Random(seed);
         TestDatabase database = database("storm");
         FakeNode node = new FakeNode(1, TestChain.start());

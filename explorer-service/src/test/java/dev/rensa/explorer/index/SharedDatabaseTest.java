@@ -21,9 +21,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several explorers on one PostgreSQL: one writes, the others show what it wrote. */
+@Tag("postgres")
 class SharedDatabaseTest {
 
     private static final Duration LEASE = Duration.ofSeconds(10);

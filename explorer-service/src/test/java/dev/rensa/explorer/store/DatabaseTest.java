@@ -8,8 +8,10 @@ import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.service.database.DatabaseTransaction;
 import dev.rensa.service.database.Query;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("postgres")
 class DatabaseTest {
 
     private static final String END_ME = "SELECT pg_terminate_backend(pg_backend_pid())";

@@ -11,8 +11,10 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes that agree and pages that complain of nothing, before and after each test; all have one browser. */
+@Tag("browser")
 abstract class BrowserStories {
 
     Browser browser;

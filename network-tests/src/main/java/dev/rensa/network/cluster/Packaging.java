@@ -72,6 +72,7 @@ public enum Packaging {
                 "-XX:InlineSmallCode=1000",
                 "-XX:MaxInlineLevel=8",
                 "--enable-native-access=ALL-UNNAMED"));
+        Stream.ofNullable(System.getProperty("service.jvm.option")).forEach(command::add);
         command.addAll(options);
         return command;
     }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The OpenAPI documents of the three services. A validator reads them, generated clients make payments by them, and a contract
- * test compares them with what the services answer; {@code -Dcontract.seed=N} repeats one of its runs, {@code
+ * test compares them with what the services answer; {@code -Dseed=N} repeats one of its runs, {@code
  * -Dcontract.seconds=N} lets it run longer.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,7 +48,7 @@ class OpenApiIT {
 
     private static final long EXPECTED_HASHES = 2;
     private static final long PAID = 150_000_000;
-    private static final long SEED = Long.getLong("contract.seed", new Random().nextInt(Integer.MAX_VALUE));
+    private static final long SEED = Long.getLong("seed", new Random().nextInt(Integer.MAX_VALUE));
     private static final int SECONDS_EACH = Integer.getInteger("contract.seconds", 25);
     private static final long BLOCK_MILLIS = 250;
 
@@ -162,7 +162,7 @@ class OpenApiIT {
     @MethodSource("services")
     @Order(Integer.MAX_VALUE)
     void shouldAnswerAsDescribed(DescribedService service) {
-        System.out.println("requests to the " + service + " are made with -Dcontract.seed=" + SEED);
+        System.out.println("requests to the " + service + " are made with -Dseed=" + SEED);
         NodeClient node = network.nodes().getFirst().client();
         try (ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor()) {
             // Streams of events tell something, and the services have something to follow.

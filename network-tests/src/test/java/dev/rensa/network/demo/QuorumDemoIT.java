@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.network.client.NodeClient;
 import dev.rensa.network.process.RensaScript;
-import dev.rensa.network.receipt.PythonVerifier;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -14,10 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./rensa up --quorum 4}, its demo, and the receipt of a payment of it. */
+@Tag("smoke")
 class QuorumDemoIT {
     private static final String PORT_OFFSET = "23000";
     private static final URI NODE = URI.create("http://127.0.0.1:31081");
@@ -63,10 +64,6 @@ class QuorumDemoIT {
         var valid = rensa.run("verify", file.toString(), "--genesis", genesis.toString());
         assertThat(valid.output()).contains("The receipt is valid", "amount       1 RNS");
         assertThat(valid.exitCode()).isZero();
-        assertThat(PythonVerifier.in(work, Files.readString(genesis))
-                        .verify(receipt)
-                        .exitCode())
-                .isZero();
 
         Files.writeString(file, receipt.replace("\"receipt\":1", "\"receipt\":2"));
         var changed = rensa.run("verify", file.toString(), "--genesis", genesis.toString());

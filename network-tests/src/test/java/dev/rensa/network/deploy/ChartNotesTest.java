@@ -2,9 +2,11 @@ package dev.rensa.network.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Helm tells after an installation. */
+@Tag("system")
 class ChartNotesTest {
 
     @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the pods request of a machine, and what they may use of it. */
+@Tag("system")
 class ChartResourcesTest {
 
     private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);

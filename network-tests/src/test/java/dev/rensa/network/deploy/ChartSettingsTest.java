@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the chart sets are settings that the services have, and what they say fits the pods around them. */
+@Tag("system")
 class ChartSettingsTest {
 
     private static final List<String> SERVICES = List.of("node", "wallet", "explorer");

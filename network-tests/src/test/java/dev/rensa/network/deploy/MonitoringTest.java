@@ -15,9 +15,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alerts and dashboards ask for what is measured, and every alert has its runbook. */
+@Tag("system")
 class MonitoringTest {
 
     /** Of the framework, the cluster and Prometheus itself. */

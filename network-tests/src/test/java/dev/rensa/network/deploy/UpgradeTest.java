@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A release that is upgraded, or rolled back, asks for nothing that Kubernetes forbids to change. */
+@Tag("system")
 class UpgradeTest {
 
     /** Of a StatefulSet's spec, all that may change; of the rest a server refuses every change. */

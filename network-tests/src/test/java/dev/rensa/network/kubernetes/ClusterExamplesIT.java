@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example values and the kustomize base on a real cluster, with as few replicas as show their purpose. */
+@Tag("cluster")
 class ClusterExamplesIT {
 
     private static final String PAID = "Every node agrees that B was paid.";

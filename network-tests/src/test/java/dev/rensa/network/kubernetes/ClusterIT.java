@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One installation on a real cluster under the faults that only a cluster shows. Every payment must arrive once. */
+@Tag("cluster")
 class ClusterIT {
 
     static final String VALUES =

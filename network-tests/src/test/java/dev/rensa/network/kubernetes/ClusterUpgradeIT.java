@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The released chart and images, upgraded to this checkout and rolled back while a client pays. */
+@Tag("cluster")
 class ClusterUpgradeIT {
 
     /** Without it a wallet refuses a database that a newer version has migrated; see docs/kubernetes.md. */

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Under which names the scripts hand images to a cluster. */
+/** For which processor the scripts build images, and under which names they hand them to a cluster. */
 class ImageNamesTest {
 
     @TempDir
@@ -17,6 +19,8 @@ class ImageNamesTest {
     void shouldCopyImagesIntoAClusterByTheNamesThatTheChartMeans() throws Exception {
         RensaScript.Outcome outcome = ScriptParts.run(home, "console images", """
             export RENSA_TAG=1.2.3
+            # As the first command in a checkout.
+            home=$home/missing
             container_program=engine
             engine() { [ "$1 $2" = "save --output" ] && [ ! -e "$3" ] && printf '%s\\n' "$4" >"$3"; }
             kind() { [ "$*" = "load image-archive --name rensa $home/images.tar" ] && cat "$home/images.tar"; }
@@ -27,7 +31,29 @@ class ImageNamesTest {
                 .containsExactly(
                         "docker.io/rensa/node:1.2.3", "docker.io/rensa/wallet:1.2.3", "docker.io/rensa/explorer:1.2.3");
         assertThat(outcome.succeeded()).isTrue();
-        assertThat(home.resolve("images.tar")).doesNotExist();
+        assertThat(home.resolve("missing/images.tar")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "docker, .Architecture, aarch64, linux/arm64",
+        "docker, .Architecture, x86_64, linux/amd64",
+        "podman, .Host.Arch, arm64, linux/arm64"
+    })
+    void shouldBuildForTheProcessorOfTheEngine(String engine, String field, String processor, String platform)
+            throws Exception {
+        RensaScript.Outcome outcome = ScriptParts.run(home, "console images", """
+            export RENSA_TAG=1.2.3 RENSA_CONTAINERS=%1$s
+            root=$home
+            %1$s() { [ "$*" != "info --format {{%2$s}}" ] || echo %3$s; }
+            jdk_use() { :; }
+            build_prepare() { :; }
+            build_product() { echo "$*"; }
+            images_build node -Dquarkus.jib.base-jvm-image=mine
+            """.formatted(engine, field, processor));
+
+        assertThat(outcome.output())
+                .contains("-Dquarkus.jib.platforms=" + platform, "-Dquarkus.jib.base-jvm-image=mine");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A second implementation of receipts, in Python, reads the example of docs/protocol.md. It was written from that document alone,
  * so it shows that the document suffices. {@code -Dseed=N} repeats the changes of a run.
  */
+@Tag("system")
 class OtherVerifierTest {
     private static final Path DOCUMENT = Path.of(System.getProperty("rensa.root"), "docs", "protocol.md");
     private static final int CHANGES = 25;

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Beacons: their form, what is kept of them, and, where the machine can multicast, two nodes that hear each other. */
+@Tag("system")
 class MulticastTest {
 
     private static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real transports on loopback. */
@@ -384,6 +385,7 @@ class PeerTransportTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSpeakIpv6FromEndToEnd() throws Exception {
         assumeTrue(
                 NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null,

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Honest nodes among any mixture of dishonest ones, while everything fails. See {@link Seeds} for how to replay a run. */
+@Tag("simulation")
 class ByzantineSimulationTest {
 
     /** All that a dishonest node is known to do, each by a node of its own. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that come late, and peers that make it hard for them. See {@link Seeds} for the properties that replay a run. */
+@Tag("simulation")
 class CatchUpSimulationTest {
 
     @Test

@@ -8,9 +8,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Networks whose operators break them. An honest node that blames another ends the run. */
+@Tag("simulation")
 class LabSimulationTest {
 
     private static final LinkFault CUT = new LinkFault(true, 0, 0, 0, 0);

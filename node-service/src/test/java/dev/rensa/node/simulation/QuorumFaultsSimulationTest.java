@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Quorum networks under all faults at once, and under the long ones. See {@link Seeds} for how to replay a run. */
+@Tag("simulation")
 class QuorumFaultsSimulationTest {
 
     private static final List<Integer> SIZES = List.of(4, 4, 4, 4, 4, 4, 5, 7);

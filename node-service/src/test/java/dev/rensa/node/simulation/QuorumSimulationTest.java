@@ -7,9 +7,11 @@ import dev.rensa.protocol.crypto.PublicKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Networks of validators, some of them malicious. See {@link Seeds} for the properties that replay a run. */
+@Tag("simulation")
 class QuorumSimulationTest {
 
     @Test

@@ -2,6 +2,7 @@ package dev.rensa.node.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,9 +14,9 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
- * Plays a story with many seeds, as many at once as there are cores; each world has one thread. {@code -Dseed=} plays one
- * only, as a failure's message tells; {@code -Dsimulation.seeds=} says how many there are (the profile {@code nightly}: 10,000),
- * {@code -Dsimulation.trace=true} prints everything that happens.
+ * Plays a story with many seeds, as many at once as there are cores; each world has one thread. {@code -Dseed=} alone plays
+ * the one seed that a failure names. {@code -Dsimulation.percent=} plays that share of each story's usual seeds, and
+ * {@code -Dsimulation.seeds=} that many for every story. {@code -Dsimulation.trace=true} prints everything that happens.
  */
 final class Seeds {
 
@@ -23,9 +24,9 @@ final class Seeds {
 
     private Seeds() {}
 
-    /** The seed to replay, the first of a series to repeat, or a new one. */
+    /** The first seed of the run, or a new one. */
     static long first() {
-        return Long.getLong("seed", Long.getLong("simulation.first", System.nanoTime()));
+        return Long.getLong("seed", System.nanoTime());
     }
 
     static void play(BiConsumer<World, Random> story) {
@@ -39,7 +40,7 @@ final class Seeds {
 
     static void play(int usualCount, LongFunction<World> worlds, BiConsumer<World, Random> story) {
         long first = first();
-        int count = Long.getLong("seed") == null ? Integer.getInteger("simulation.seeds", usualCount) : 1;
+        int count = count(usualCount, System.getProperties());
         System.out.println("seeds " + first + " to " + (first + count - 1));
         AtomicLong next = new AtomicLong(first);
         int players = Math.min(count, Runtime.getRuntime().availableProcessors());
@@ -50,6 +51,16 @@ final class Seeds {
             }
             played.forEach(Seeds::join);
         }
+    }
+
+    static int count(int usualCount, Properties settings) {
+        if (settings.containsKey("simulation.seeds")) {
+            return Integer.parseInt(settings.getProperty("simulation.seeds"));
+        }
+        if (settings.containsKey("simulation.percent")) {
+            return Math.ceilDiv(usualCount * Integer.parseInt(settings.getProperty("simulation.percent")), 100);
+        }
+        return settings.containsKey("seed") ? 1 : usualCount;
     }
 
     /** Takes one seed after the other. A failure lets nobody begin another. */

@@ -2,9 +2,11 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole networks of real nodes in one thread. See {@link Seeds} for the properties that replay a run. */
+@Tag("simulation")
 class SimulationTest {
 
     @Test

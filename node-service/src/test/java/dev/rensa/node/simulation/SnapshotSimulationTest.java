@@ -6,9 +6,11 @@ import dev.rensa.node.snapshot.SnapshotProgress.State;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that begin with the accounts at a checkpoint. See {@link Seeds} for the properties that replay a run. */
+@Tag("simulation")
 class SnapshotSimulationTest {
 
     /** The simulated network's checkpoint interval. */

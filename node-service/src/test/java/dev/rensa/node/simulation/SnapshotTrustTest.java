@@ -15,11 +15,13 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose accounts a joiner takes, and what moves it while it chooses. */
+@Tag("simulation")
 class SnapshotTrustTest {
 
     @Test

@@ -8,9 +8,11 @@ import dev.rensa.protocol.crypto.PublicKey;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Networks whose operators let validators lie. See {@link Seeds} for the properties that replay a run. */
+@Tag("simulation")
 class ValidatorLabSimulationTest {
 
     @Test

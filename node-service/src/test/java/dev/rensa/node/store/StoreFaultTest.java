@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class StoreFaultTest {
     private Path directory;
 
     @Test
+    @Tag("system")
     void shouldLoseNothingConfirmedWhenTheDiskIsFull() throws Exception {
         try (TemporaryDisk disk = TemporaryDisk.ofMebibytes(8, directory.resolve("full"))) {
             Path home = disk.path().resolve("chain");
@@ -56,6 +58,7 @@ class StoreFaultTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayThatTheDiskIsReadOnly() throws Exception {
         try (TemporaryDisk disk = TemporaryDisk.ofMebibytes(8, directory.resolve("read-only"))) {
             Path home = disk.path().resolve("chain");

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls every operation that the service says it has, with what its own description lets one make up. */
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 @TestProfile(GuardedAccessTest.Guarded.class)
 @QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = GuardedSettings.class, restrictToAnnotatedClass = true)
+@Tag("slow")
 class OpenApiFuzzTest {
 
     private static final Duration LONGEST = Duration.ofSeconds(10);

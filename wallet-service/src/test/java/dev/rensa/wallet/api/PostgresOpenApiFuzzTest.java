@@ -7,6 +7,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The same before the other database, which takes less. */
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @QuarkusTestResource(value = FakeNetwork.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = GuardedSettings.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = PostgresSettings.class, restrictToAnnotatedClass = true)
+@Tag("postgres")
 class PostgresOpenApiFuzzTest extends OpenApiFuzzTest {
 
     /** Fewer: the service is the same, and only what it writes is another matter. */

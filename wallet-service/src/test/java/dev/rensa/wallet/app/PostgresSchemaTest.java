@@ -6,10 +6,12 @@ import dev.rensa.fixture.TestPostgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The same migrations on PostgreSQL. */
+@Tag("postgres")
 class PostgresSchemaTest extends SchemaTest {
 
     private final PGSimpleDataSource source = new PGSimpleDataSource();

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica dies that holds transfers of a backup, and another one has read the blocks already that pay them. */
+@Tag("postgres")
 class HeldTakeoverTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));

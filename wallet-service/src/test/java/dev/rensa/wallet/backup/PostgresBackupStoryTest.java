@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From SQLite into PostgreSQL: how a wallet that grew is moved. */
+@Tag("postgres")
 class PostgresBackupStoryTest extends BackupStoryTest {
 
     @Override

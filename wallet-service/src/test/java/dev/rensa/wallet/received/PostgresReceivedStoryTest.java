@@ -17,9 +17,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same on PostgreSQL, and what several processes do there. */
+@Tag("postgres")
 class PostgresReceivedStoryTest extends ReceivedStoryTest {
 
     private static final PublicKey WATCHED = PublicKey.fromHex("44".repeat(32));

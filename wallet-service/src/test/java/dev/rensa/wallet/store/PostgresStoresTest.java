@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same on PostgreSQL. */
+@Tag("postgres")
 class PostgresStoresTest extends JdbcStoresTest {
 
     @Test

@@ -2,8 +2,10 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The same stories on PostgreSQL. */
+@Tag("postgres")
 class PostgresLaneStoryTest extends LaneStoryTest {
 
     @Override

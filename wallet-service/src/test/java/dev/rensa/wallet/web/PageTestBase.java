@@ -19,8 +19,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** A browser before the page, which must not complain of anything that a test does not expect. */
+@Tag("browser")
 abstract class PageTestBase {
 
     static final int DESKTOP = 1100;

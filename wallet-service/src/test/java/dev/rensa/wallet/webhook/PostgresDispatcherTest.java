@@ -2,8 +2,10 @@ package dev.rensa.wallet.webhook;
 
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The same on PostgreSQL. */
+@Tag("postgres")
 class PostgresDispatcherTest extends DispatcherTest {
 
     @Override

@@ -1,0 +1,107 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.xml.sax.InputSource;
+
+/** What a person sees of a build, with a stand-in for Maven. */
+class FirstBuildTest {
+
+    private static final String BROKEN = "[ERROR] Failed to execute goal on project rensa-node: "
+            + "Could not transfer artifact org.rocksdb:rocksdbjni:jar:1 from/to central: Connection reset";
+
+    @TempDir
+    Path checkout;
+
+    @Test
+    void shouldNameEachStepAndNothingElse() throws IOException {
+        var outcome = build("""
+                echo '[INFO] Downloaded from central: a.pom (1 kB)'
+                echo '[INFO] Downloaded from central: a.jar (1 kB)'
+                echo '[INFO] --- compiler:3.14.1:compile (default-compile) @ rensa-service-base ---'
+                echo '[INFO] Compiling 20 source files'
+                echo '[INFO] --- quarkus:3.31.1:build (default) @ rensa-node ---'
+                """);
+
+        assertThat(outcome.output().lines().map(line -> line.replaceFirst(" +\\d+:\\d\\d +", "")))
+                .containsExactly(
+                        "downloading dependencies, which later builds reuse",
+                        "compiling service-base",
+                        "packaging node");
+        assertThat(calls()).singleElement().asString().contains("-Dmaven.test.skip", "-Dunchecked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BROKEN, "[ERROR] Could not acquire lock(s)", "wget: Failed to fetch apache-maven.zip"})
+    void shouldTryABrokenDownloadAgain(String error) throws IOException {
+        var outcome = build("[ -e tried ] || { touch tried; echo '%s'; exit 1; }".formatted(error));
+
+        assertThat(outcome.output()).contains("Trying again");
+        assertThat(outcome.succeeded()).isTrue();
+    }
+
+    @Test
+    void shouldNameTheCauseAndTheNextStepWhenDownloadsKeepFailing() throws IOException {
+        var outcome = build("echo '%s'; exit 1".formatted(BROKEN));
+
+        assertThat(outcome.output()).contains("Connection reset", "Check the connection", "maven.log");
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(calls()).hasSize(3);
+    }
+
+    @Test
+    void shouldNotRepeatABuildWhoseSourcesAreWrong() throws IOException {
+        var outcome = build("echo '[ERROR] COMPILATION ERROR :'; echo '[ERROR] A.java:[1,2] ; expected'; exit 1");
+
+        assertThat(outcome.output()).contains("A.java:[1,2]", "The sources do not compile");
+        assertThat(outcome.succeeded()).isFalse();
+        assertThat(calls()).hasSize(1);
+    }
+
+    /** Outside the profile {@code tests}, the first start would download it. */
+    @Test
+    void shouldDeclareNoTestDependencyOutsideItsProfile() throws IOException, XPathExpressionException {
+        List<Path> poms;
+        try (Stream<Path> modules = Files.list(Path.of(System.getProperty("rensa.root")))) {
+            poms = modules.map(module -> module.resolve("pom.xml"))
+                    .filter(Files::exists)
+                    .toList();
+        }
+
+        assertThat(poms).isNotEmpty();
+        for (Path pom : poms) {
+            String query = "/*/*[name()='dependencies']/*[*[name()='scope']='test']/*[name()='artifactId']";
+            assertThat(XPathFactory.newInstance()
+                            .newXPath()
+                            .evaluate(query, new InputSource(pom.toUri().toString())))
+                    .as("a test dependency of %s", pom)
+                    .isEmpty();
+        }
+    }
+
+    private RensaScript.Outcome build(String maven) throws IOException {
+        Path mvnw = Files.writeString(checkout.resolve("mvnw"), "#!/bin/sh\necho \"$*\" >>calls\n" + maven + "\n");
+        Files.setPosixFilePermissions(mvnw, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return ScriptParts.run(checkout, "console maven build", """
+                root=$home home=$home/missing
+                sleep() { :; }
+                build_product
+                """);
+    }
+
+    private List<String> calls() throws IOException {
+        return Files.readAllLines(checkout.resolve("calls"));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code ./rensa test} asks of Maven and of the system, with stand-ins for both. */
+class TestCommandTest {
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --seed 7                          | -Dseed=7 -Dsimulation.percent=15 -Dunchecked -Pquick verify
+            rest --seed 7 -Dkills=50          | -Dseed=7 -Dsimulation.percent=100 -Pbenchmarks,rest verify -Dkills=50
+            wallet.PayTest#shouldPay -Dseed=7 | -Dseed=7 -Dunchecked -Pbenchmarks -pl test-fixtures,wallet-service
+            wallet.PayTest#shouldPay          | -Dtest=wallet/PayTest#shouldPay
+            PayIT --strict                    | -Dit.test=PayIT
+            NoTest                            | There is no test class 'NoTest'
+            --seed many                       | The seed must be a whole number
+            """)
+    void shouldSelectTestsAndSeeds(String arguments, String expected) throws IOException {
+        assertThat(run("test_tools_install() { :; }\ntest_command " + arguments).output())
+                .contains(expected);
+    }
+
+    @Test
+    void shouldFailWhenTheReportFails() throws IOException {
+        assertThat(run("test_command").succeeded()).isTrue();
+        assertThat(run("test_report() { false; }\ntest_command").succeeded()).isFalse();
+    }
+
+    @Test
+    void shouldInstallNothingWithoutAYesEvenAsRoot() throws IOException {
+        String offer = """
+                id() { echo 0; }
+                apt-get() { echo "$*" >>"$home/apt"; }
+                test_tools_offer chromium || true
+                cat "$home/apt" 2>/dev/null || true
+                """;
+
+        assertThat(run("assume_yes=no\n" + offer).output())
+                .isEqualTo("These programs are missing: chromium. On Debian: apt install chromium\n");
+        assertThat(run("assume_yes=yes\n" + offer).output()).endsWith("--no-install-recommends chromium\n");
+    }
+
+    private RensaScript.Outcome run(String lines) throws IOException {
+        return ScriptParts.run(home, "console test test-tools", """
+                root=$home
+                tests=$root/wallet-service/src/test/java/dev/rensa/wallet
+                mkdir -p "$tests"
+                touch "$tests/PayTest.java" "$tests/PayIT.java"
+                test_prepare() { :; }
+                test_checked() { :; }
+                test_report() { :; }
+                build_maven() { echo "$*"; }
+                """ + lines);
+    }
+}

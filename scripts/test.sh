@@ -1,0 +1,101 @@
+# ./rensa test: selects tests, runs them, and reports the result.
+
+# The share of each story's seeds that the short run plays.
+TEST_QUICK_PERCENT=15
+# One thread per service. They wait often enough to share two cores.
+TEST_THREADS=3
+
+test_command() {
+    local what=quick
+    case ${1:--} in
+        -*) ;;
+        *) what=$1 && shift ;;
+    esac
+    case $what in
+        tools) clienttools_find && say "$clienttools" ;;
+        cluster | native) "${what}_test" "$@" ;;
+        quick) test_prepare && test_run "$TEST_QUICK_PERCENT" -Dunchecked -Pquick verify "$@" ;;
+        all) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks verify "$@" ;;
+        rest) test_prepare && test_tools_install "$@" && test_checked && test_run 100 -Pbenchmarks,rest verify "$@" ;;
+        checks) test_checks "$@" ;;
+        *) test_named "$what" "$@" ;;
+    esac
+}
+
+test_prepare() {
+    jdk_use
+    build_prepare
+}
+
+# Checks the scripts, and prepares the checks of the Java code. Maven does not compile again when only the compiler's options
+# change, so classes of an unchecked build would pass unseen.
+test_checked() {
+    if command -v shellcheck >/dev/null; then
+        (cd "$root" && shellcheck rensa scripts/*.sh .ci/run .ci/cluster .ci/native) || fail "The scripts have the faults above."
+    fi
+    rm -rf "$root"/*/target/{classes,test-classes,maven-status}
+}
+
+test_checks() {
+    test_prepare
+    test_checked
+    build_maven --threads 1C -Pbenchmarks -DskipTests -Dquarkus.build.skip verify "$@" || fail "The static checks failed."
+    say "The static checks have passed."
+}
+
+# Takes CLASS or CLASS#METHOD. The class may have the end of its package in front, as in explorer.app.ShutdownTest.
+test_named() {
+    local name=$1 class=${1%%#*} path files modules
+    shift
+    # A nested class is in the file of its outer class.
+    path=$(printf '%s' "${class%%\$*}" | tr . /)
+    files=$(cd "$root" && find ./*/src/test/java -path "*/$path.java")
+    [ -n "$files" ] || fail "There is no test class '$class'. Usage: ./rensa test [all | rest | checks | CLASS[#METHOD]]"
+    modules=$(printf '%s\n' "$files" | cut -d / -f 2 | sort -u | paste -s -d , -)
+    name=$(printf '%s' "$name" | tr . /)
+    test_prepare
+    set -- -Dunchecked -Pbenchmarks -pl "test-fixtures,$modules" -am -Dsurefire.failIfNoSpecifiedTests=false "$@"
+    case $class in
+        *IT) test_run 100 "$@" verify -Dtest=none "-Dit.test=$name" -Dfailsafe.failIfNoSpecifiedTests=false ;;
+        *) test_run 100 "$@" test "-Dtest=$name" ;;
+    esac
+}
+
+# Runs the named tests of network-tests on services that are already built.
+test_packaged() {
+    test_run 100 -Dunchecked -pl network-tests -am verify -Dquarkus.build.skip \
+        -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "-Dit.test=$1" -Dfailsafe.failIfNoSpecifiedTests=false "${@:2}"
+}
+
+# Takes the percentage of seeds, then the options of ./rensa test and Maven's arguments.
+test_run() {
+    local percent=$1 seed=$((RANDOM * 32768 + RANDOM)) strict=false arguments=() built=true
+    shift
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --strict) strict=true ;;
+            --seed) seed=${2:-} && { [ $# = 1 ] || shift; } ;;
+            # A simulation then plays only this seed.
+            -Dseed=*) seed=${1#*=} percent= ;;
+            *) arguments+=("$1") ;;
+        esac
+        shift
+    done
+    case ${seed#-} in
+        '' | *[!0-9]*) fail "The seed must be a whole number, not '$seed'." ;;
+    esac
+    say "Testing with seed $seed …"
+    rm -rf "$root"/*/target/{surefire,failsafe}-reports
+    # A failed test does not stop the other modules. The report sets the exit status.
+    build_maven --threads "$TEST_THREADS" -Dmaven.test.failure.ignore "-Dseed=$seed" ${percent:+"-Dsimulation.percent=$percent"} \
+        "${arguments[@]}" || built=false
+    if [ "$built" = true ] || [ -e "$root/test-fixtures/target/classes/dev/rensa/fixture/report/TestReport.class" ]; then
+        test_report "$seed" "$strict" "$built" || exit 1
+    else
+        fail "The build failed."
+    fi
+}
+
+test_report() {
+    "$JAVA_HOME/bin/java" -cp "$root/test-fixtures/target/classes" dev.rensa.fixture.report.TestReport "$root" "$@"
+}
