@@ -11,7 +11,7 @@
 
     <artifactId>rensa-test-fixtures</artifactId>
     <name>Rensa test fixtures</name>
-    <description>What the tests of several modules need: the rules for packages, and a PostgreSQL server</description>
+    <description>What the tests of several modules need: the rules for packages, a PostgreSQL server, and the report of a run</description>
 
     <dependencies>
         <dependency>

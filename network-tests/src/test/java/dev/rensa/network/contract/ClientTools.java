@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Generators of clients and programs that check documents, as {@code ./rensa test} installs them; without them a test is skipped. */
+/** Generators of clients and programs that check documents, as {@code ./rensa test all} installs them; without them a test is skipped. */
 final class ClientTools {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));

@@ -56,7 +56,7 @@ class ImagesIT {
     static void buildImages() {
         assumeTrue(
                 Boolean.getBoolean("containers"),
-                "Images are built and run where that is asked for: ./rensa test -Dcontainers=true");
+                "Images are built and run where that is asked for: ./rensa test all -Dcontainers=true");
         Optional<ContainerEngine> found = ContainerEngine.find();
         assumeTrue(
                 found.isPresent(),
