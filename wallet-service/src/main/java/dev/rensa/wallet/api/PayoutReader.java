@@ -3,20 +3,22 @@ package dev.rensa.wallet.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.sheet.Columns;
 import dev.rensa.wallet.sheet.SavedText;
 import dev.rensa.wallet.sheet.Sheet;
 import dev.rensa.wallet.sheet.SheetException;
-import dev.rensa.wallet.sheet.WrittenNumber;
+import dev.rensa.wallet.sheet.Workbook;
+import dev.rensa.wallet.sheet.WrittenAmount;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +29,8 @@ final class PayoutReader {
     /** Maximum number of invalid lines that a response lists. The rest are only counted. */
     private static final int MAX_NAMED = 20;
 
-    private static final Sheet.Columns COLUMNS = new Sheet.Columns(
-            "recipient",
-            Set.of("recipient", "amount", "coins", "memo", "fee"),
-            Pattern.compile("\\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}", Pattern.CASE_INSENSITIVE));
-
     /** Invisible white space that web pages and spreadsheets leave around an address. */
     private static final Pattern AROUND = Pattern.compile("^[\\p{Z}\\p{Cf}\\s]+|[\\p{Z}\\p{Cf}\\s]+$");
-
-    private static final Pattern NO_FRACTION = Pattern.compile("\\.0+$");
 
     private PayoutReader() {}
 
@@ -59,17 +54,26 @@ final class PayoutReader {
     }
 
     /**
-     * Parses a table with a header row, in RFC 4180 format or as spreadsheets save it.
+     * Parses a table with a header row: a workbook, or a text in RFC 4180 format or as spreadsheets save it.
      *
      * @param charset name of its encoding, if the sender gave one
+     * @param symbol of the network's coin
      */
-    static List<Line> csv(byte[] text, @Nullable String charset) {
+    static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
         try {
-            Sheet sheet = Sheet.read(SavedText.decode(text, charset), COLUMNS, Payout.MAX_LINES);
-            requireFewEnough(sheet.rows().size());
-            return sheet.rows().stream()
-                    .map(row -> line(row, sheet.separator()))
-                    .toList();
+            String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
+            // One more row may be the total.
+            Sheet sheet = Sheet.read(text, Payout.MAX_LINES + 1);
+            List<Sheet.Row> rows = sheet.rows();
+            boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
+            List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
+            requireFewEnough(payments.size());
+            List<Line> lines = new ArrayList<>();
+            payments.forEach(row -> lines.add(line(sheet, row, symbol)));
+            if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
+                wrongTotal(sheet, payments, symbol).ifPresent(lines::add);
+            }
+            return lines;
         } catch (SheetException e) {
             throw ApiProblem.malformed(String.valueOf(e.getMessage()));
         }
@@ -120,36 +124,59 @@ final class PayoutReader {
         }
     }
 
-    private static Line line(Sheet.Row row, char separator) {
+    private static Line line(Sheet sheet, Sheet.Row row, String symbol) {
         if (row.problem() != null) {
             return Line.wrong(row.line(), row.problem());
         }
-        String recipient = row.cells().get("recipient");
-        String coins = row.cells().get("coins");
+        if (row.cells().containsKey(Columns.AMOUNT) && row.cells().containsKey(Columns.COINS)) {
+            return Line.wrong(row.line(), "give `amount` or `coins`, not both");
+        }
+        String recipient = row.cells().get(Columns.RECIPIENT);
         try {
+            WrittenAmount amount = amount(sheet, row, symbol);
+            WrittenAmount fee = sheet.amount(row, Columns.FEE, symbol);
             Requests.NewTransfer transfer = Requests.NewTransfer.of(
                     recipient == null ? null : AROUND.matcher(recipient).replaceAll(""),
-                    mon(row, "amount"),
-                    coins == null
-                            ? null
-                            : JsonNodeFactory.instance.textNode(WrittenNumber.read(coins, separator == ',')),
-                    mon(row, "fee"),
-                    row.cells().get("memo"));
+                    amount == null || amount.inCoins() ? null : mon(amount),
+                    amount != null && amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,
+                    fee == null ? null : mon(fee),
+                    row.cells().get(Columns.MEMO));
             return new Line(transfer, row.line(), null);
         } catch (SheetException e) {
             return Line.wrong(row.line(), String.valueOf(e.getMessage()));
         }
     }
 
-    /** A number of mon, which programs may write with a decimal: 500.0. */
-    private static @Nullable JsonNode mon(Sheet.Row row, String column) {
-        String cell = row.cells().get(column);
-        if (cell == null) {
-            return null;
+    /** A total that differs from the sum shows that a row is missing or was misread. */
+    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments, String symbol) {
+        Sheet.Row total = sheet.rows().getLast();
+        BigDecimal sum = payments.stream()
+                .map(row -> amount(sheet, row, symbol))
+                .map(amount -> amount == null ? BigDecimal.ZERO : amount.mon())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        try {
+            WrittenAmount written = amount(sheet, total, symbol);
+            if (written != null && written.mon().compareTo(sum) == 0) {
+                return Optional.empty();
+            }
+        } catch (SheetException e) {
+            return Optional.of(Line.wrong(total.line(), String.valueOf(e.getMessage())));
         }
-        String number = NO_FRACTION.matcher(WrittenNumber.read(cell, false)).replaceAll("");
-        return number.contains(".")
-                ? JsonNodeFactory.instance.numberNode(new BigDecimal(number))
-                : JsonNodeFactory.instance.numberNode(new BigInteger(number));
+        String coins =
+                sum.movePointLeft(Amount.COIN_DECIMALS).stripTrailingZeros().toPlainString();
+        return Optional.of(
+                Line.wrong(total.line(), "the total is not the sum of the payments, " + coins + " " + symbol));
+    }
+
+    private static @Nullable WrittenAmount amount(Sheet sheet, Sheet.Row row, String symbol) {
+        return sheet.amount(row, row.cells().containsKey(Columns.COINS) ? Columns.COINS : Columns.AMOUNT, symbol);
+    }
+
+    /** A fraction of a mon is refused later, like one in JSON. */
+    private static JsonNode mon(WrittenAmount amount) {
+        BigDecimal mon = amount.mon().stripTrailingZeros();
+        return mon.scale() > 0
+                ? JsonNodeFactory.instance.numberNode(mon)
+                : JsonNodeFactory.instance.numberNode(mon.toBigInteger());
     }
 }

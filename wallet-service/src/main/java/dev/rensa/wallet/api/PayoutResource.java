@@ -104,7 +104,8 @@ public class PayoutResource {
     @Operation(
             summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
             description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
-                    + "optionally memo and fee.")
+                    + "optionally memo and fee. A workbook with such a table may be sent as " + WorkbookResource.XLSX
+                    + ".")
     @APIResponse(
             responseCode = "202",
             description = "The payout",
@@ -119,9 +120,24 @@ public class PayoutResource {
                 service.wallet(id),
                 key,
                 RequestReader.parameter(account, "account", 0, 0, Wallet.MAX_ACCOUNTS),
-                PayoutReader.csv(
+                PayoutReader.table(
                         RequestReader.body(body),
-                        headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER)));
+                        headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER),
+                        service.network().coinSymbol()));
+    }
+
+    /** Hidden, because generators of clients do not know the media type. The operation above names it. */
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(WorkbookResource.XLSX)
+    @Operation(hidden = true)
+    public Response createFromWorkbook(
+            @PathParam("id") String id,
+            @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
+            @QueryParam("account") @Nullable String account,
+            @Context HttpHeaders headers,
+            byte @Nullable [] body) {
+        return createFromText(id, key, account, headers, body);
     }
 
     @GET

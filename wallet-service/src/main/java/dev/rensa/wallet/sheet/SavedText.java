@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the bytes of a text file. A character that does not fit the encoding is an error and is never replaced. */
@@ -29,14 +31,17 @@ public final class SavedText {
 
     private static final int LONGEST_MARK = 4;
 
-    /** The first bytes of files that only a spreadsheet program reads: ZIP (.xlsx, .ods) and OLE 2 (.xls). */
-    private static final List<String> WORKBOOKS = List.of("PK\u0003\u0004", "\u00d0\u00cf\u0011\u00e0");
-
     /** Names that Windows and the web use for a larger set than the standard of that name has. */
     private static final Map<String, String> SUPERSETS = Map.of(
             "shift_jis", "windows-31j",
             "gb2312", "GBK",
+            "euc-kr", "x-windows-949",
+            "big5", "x-windows-950",
+            "tis-620", "x-windows-874",
             "iso-8859-1", "windows-1252");
+
+    /** People mean Windows' code pages by these names. The JDK gives most of them to IBM's, which differ. */
+    private static final Pattern WINDOWS_PAGE = Pattern.compile("(?i)(?:cp|windows)-?(874|932|936|949|950)");
 
     private SavedText() {}
 
@@ -48,9 +53,6 @@ public final class SavedText {
      */
     public static String decode(byte[] bytes, @Nullable String declared) {
         String first = new String(bytes, 0, Math.min(bytes.length, LONGEST_MARK), StandardCharsets.ISO_8859_1);
-        if (WORKBOOKS.stream().anyMatch(first::startsWith)) {
-            throw new SheetException("this is a workbook of a spreadsheet program, not a text: save it as `CSV UTF-8`");
-        }
         for (Mark mark : MARKS) {
             if (first.startsWith(mark.bytes)) {
                 return decode(bytes, mark.bytes.length(), mark.charset, "does not fit the file's byte-order mark");
@@ -62,8 +64,9 @@ public final class SavedText {
     }
 
     private static Charset charset(String name) {
+        Matcher page = WINDOWS_PAGE.matcher(name);
         try {
-            Charset named = Charset.forName(name);
+            Charset named = Charset.forName(page.matches() ? "ms" + page.group(1) : name);
             String superset = SUPERSETS.get(named.name().toLowerCase(Locale.ROOT));
             return superset == null ? named : Charset.forName(superset);
         } catch (IllegalArgumentException e) {

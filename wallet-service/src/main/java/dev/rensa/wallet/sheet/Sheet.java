@@ -1,19 +1,19 @@
 package dev.rensa.wallet.sheet;
 
+import dev.rensa.wallet.sheet.Columns.Heading;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * same rules ({@code csv.js}).
  *
  * @param separator comma, semicolon, tab or vertical bar
+ * @param units by column, what its heading has in brackets
  */
-public record Sheet(char separator, List<Row> rows) {
+public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
@@ -34,6 +35,12 @@ public record Sheet(char separator, List<Row> rows) {
 
     /** The whole of cells that may be halves of one number with a decimal comma. */
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
+    /** Text that stands in rows and never in a title: an address. */
+    private static final Pattern DATA =
+            Pattern.compile("\\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}", Pattern.CASE_INSENSITIVE);
+
+    private static final Set<String> TOTALS = Set.of("total", "grand total", "sum", "合計", "総計", "計");
 
     /**
      * A row.
@@ -43,19 +50,12 @@ public record Sheet(char separator, List<Row> rows) {
      * @param problem why the cells cannot be assigned to the columns, if so
      */
     public record Row(
-            long line, Map<String, String> cells, @Nullable String problem) {}
+            long line, Map<String, String> cells, @Nullable String problem) {
 
-    /** The columns that a table may have. */
-    public record Columns(String key, Set<String> all, Pattern data) {
-        /**
-         * Names them.
-         *
-         * @param key a column that every table has: the line with its name is the one that names the columns
-         * @param all the names of all columns, in lower case
-         * @param data matches text that stands in rows and never in a title
-         */
-        public Columns {
-            all = Set.copyOf(all);
+        /** Whether it has a word for the total in place of a recipient. */
+        public boolean isTotal() {
+            String label = cells.getOrDefault(Columns.RECIPIENT, cells.getOrDefault(Columns.MEMO, ""));
+            return TOTALS.contains(Columns.plain(label).replace(":", ""));
         }
     }
 
@@ -65,8 +65,9 @@ public record Sheet(char separator, List<Row> rows) {
      * @param maxRows it stops after one more than these
      * @throws SheetException if no line names the columns, or one is unknown or named twice
      */
-    public static Sheet read(String text, Columns columns, int maxRows) {
-        Head head = Head.find(text, columns);
+    public static Sheet read(String text, int maxRows) {
+        Head head = Head.find(text);
+        String table = text.substring(head.start);
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(head.separator)
@@ -74,9 +75,10 @@ public record Sheet(char separator, List<Row> rows) {
                 .setTrim(true)
                 .get();
         long line = head.line;
-        try (CSVParser parser = format.parse(new StringReader(text.substring(head.start)))) {
+        try (CSVParser parser = format.parse(new StringReader(table))) {
             Iterator<CSVRecord> records = parser.iterator();
-            List<String> names = names(records.next(), columns, head.line);
+            List<Heading> headings = records.next().stream().map(Heading::of).toList();
+            List<String> names = names(headings, head.line);
             List<Row> rows = new ArrayList<>();
             while (rows.size() <= maxRows) {
                 line = head.line + parser.getCurrentLineNumber();
@@ -85,24 +87,42 @@ public record Sheet(char separator, List<Row> rows) {
                 }
                 CSVRecord cells = records.next();
                 if (!cells.stream().allMatch(Sheet::isEmpty)) {
-                    rows.add(row(line, cells, names, head.separator));
+                    rows.add(row(line, cells, names, head.separator, table));
                 }
             }
-            return new Sheet(head.separator, rows);
+            return new Sheet(head.separator, units(headings), rows);
         } catch (IOException | UncheckedIOException e) {
             throw new SheetException("the quotes of the cell that begins in line " + line
                     + " do not match: a cell in quotes ends with one, and a quote inside it is written twice");
         }
     }
 
-    private static List<String> names(CSVRecord head, Columns columns, long line) {
-        List<String> names = head.stream().map(Sheet::name).toList();
+    /**
+     * The amount in a cell; null if the cell is empty.
+     *
+     * @param symbol of the network's coin
+     * @throws SheetException if it is not certain
+     */
+    public @Nullable WrittenAmount amount(Row row, String column, String symbol) {
+        String cell = row.cells.get(column);
+        String unit = units.getOrDefault(column, WrittenAmount.unitOf(column));
+        return cell == null ? null : WrittenAmount.read(cell, unit, symbol, separator == ',');
+    }
+
+    private static Map<String, String> units(List<Heading> headings) {
+        return headings.stream()
+                .filter(heading -> Columns.NUMBERS.contains(heading.column())
+                        && !heading.unit().isEmpty())
+                .collect(Collectors.toUnmodifiableMap(Heading::column, Heading::unit));
+    }
+
+    private static List<String> names(List<Heading> headings, long line) {
+        List<String> names = headings.stream().map(Heading::column).toList();
         Set<String> seen = new HashSet<>();
         for (String name : names) {
-            if (!name.isEmpty() && !columns.all.contains(name)) {
+            if (!name.isEmpty() && !Columns.ALL.contains(name)) {
                 throw new SheetException("line " + line + " names the unknown column `" + name
-                        + "`: remove it, or give it" + " one of the names "
-                        + columns.all.stream().sorted().toList());
+                        + "`: remove it, or give it one of the names " + Columns.ALL);
             }
             if (!name.isEmpty() && !seen.add(name)) {
                 throw new SheetException("line " + line + " names a column twice: found " + names);
@@ -111,7 +131,7 @@ public record Sheet(char separator, List<Row> rows) {
         return names;
     }
 
-    private static Row row(long line, CSVRecord record, List<String> names, char separator) {
+    private static Row row(long line, CSVRecord record, List<String> names, char separator, String table) {
         Map<String, String> cells = new HashMap<>();
         for (int i = 0; i < record.size(); i++) {
             String name = i < names.size() ? names.get(i) : "";
@@ -124,7 +144,8 @@ public record Sheet(char separator, List<Row> rows) {
                 cells.put(name, cell);
             }
         }
-        return new Row(line, Map.copyOf(cells), null);
+        String split = separator == ',' ? SplitNumber.find(record, names, table) : null;
+        return new Row(line, split == null ? Map.copyOf(cells) : Map.of(), split);
     }
 
     /** Whether two neighbours may be one number with a decimal comma. */
@@ -146,10 +167,6 @@ public record Sheet(char separator, List<Row> rows) {
                         : "put a cell that holds the separator in quotes");
     }
 
-    private static String name(String cell) {
-        return Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
-    }
-
     /** Whether a cell is blank. Web pages and spreadsheets put no-break spaces into empty cells. */
     private static boolean isEmpty(String cell) {
         return cell.chars()
@@ -164,14 +181,14 @@ public record Sheet(char separator, List<Row> rows) {
      */
     private record Head(char separator, long line, int start) {
 
-        static Head find(String text, Columns columns) {
+        static Head find(String text) {
             long number = 0;
             long data = 0;
             Matcher line = LINE.matcher(text);
             while (line.find()) {
                 number++;
                 for (char separator : SEPARATORS) {
-                    if (isHead(line.group(1), separator, columns)) {
+                    if (isHead(line.group(1), separator)) {
                         if (data > 0) {
                             throw new SheetException("line " + data + " is above line " + number
                                     + ", which names the columns: move that line to the top");
@@ -179,23 +196,23 @@ public record Sheet(char separator, List<Row> rows) {
                         return new Head(separator, number, line.start());
                     }
                 }
-                if (data == 0 && columns.data.matcher(line.group(1)).find()) {
+                if (data == 0 && DATA.matcher(line.group(1)).find()) {
                     data = number;
                 }
             }
-            throw new SheetException("no line names the columns: the first line must name " + columns.key
-                    + " and others out of " + columns.all.stream().sorted().toList()
+            throw new SheetException("no line names the columns: the first line must name " + Columns.RECIPIENT
+                    + " and others out of " + Columns.ALL
                     + ", separated by commas, semicolons or"
                     + " tabs");
         }
 
-        private static boolean isHead(String line, char separator, Columns columns) {
+        private static boolean isHead(String line, char separator) {
             String[] cells = line.split(Pattern.quote(String.valueOf(separator)), -1);
             if (cells.length < 2) {
                 return false;
             }
             for (String cell : cells) {
-                if (name(cell.replace("\"", "")).equals(columns.key)) {
+                if (Heading.of(cell.replace("\"", "")).column().equals(Columns.RECIPIENT)) {
                     return true;
                 }
             }

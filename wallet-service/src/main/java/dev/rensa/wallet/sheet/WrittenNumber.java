@@ -27,6 +27,13 @@ public final class WrittenNumber {
 
     private WrittenNumber() {}
 
+    /** Messages quote a text, so it must be short. */
+    static void requireShort(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw new SheetException("a number has at most " + MAX_LENGTH + " characters");
+        }
+    }
+
     /**
      * The number with a point before its decimals and without groups.
      *
@@ -34,9 +41,7 @@ public final class WrittenNumber {
      * @throws SheetException if the text is no number, or could be two
      */
     public static String read(String text, boolean pointIsDecimal) {
-        if (text.length() > MAX_LENGTH) {
-            throw new SheetException("a number has at most " + MAX_LENGTH + " characters");
-        }
+        requireShort(text);
         String plain = Normalizer.normalize(text, Normalizer.Form.NFKC)
                 .strip()
                 .replace('\u2019', '\'')

@@ -19,7 +19,7 @@ public interface PayoutTexts {
     @Message("Paste a table or choose a file. The payments are accepted only if every line is valid.")
     String payoutHelp();
 
-    @Message("File (CSV)")
+    @Message("File (CSV or Excel)")
     String payoutFile();
 
     @Message("Or paste a table")
@@ -72,7 +72,17 @@ public interface PayoutTexts {
     @Message("Line %1: %2 can mean thousands or decimals. Write it like 1000 or like 1.0.")
     String payoutEither();
 
-    @Message("This is a spreadsheet file. Save it as CSV and choose that file.")
+    @Message("Line %1: %2 has decimals, but amount and fee count whole mon. For coins, name the column coins.")
+    String payoutDecimals();
+
+    @Message(
+            "Line %1: the unit %2 is not certain, because the coin of this network is %3. Write plain numbers in the column coins.")
+    String payoutUnit();
+
+    @Message("The total in line %1 is not the sum of the payments, %2.")
+    String payoutTotalWrong();
+
+    @Message("This workbook has an old format or a password. Save it as .xlsx or CSV and choose that file.")
     String payoutWorkbook();
 
     @Message("This file is not in UTF-8. Choose its encoding, then check the memos.")

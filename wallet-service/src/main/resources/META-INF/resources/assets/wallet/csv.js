@@ -8,6 +8,17 @@ const DATA = /\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}/i;
 const KEY = "recipient";
 const COLUMNS = [KEY, "amount", "coins", "memo", "fee"];
 const DEFAULT_COLUMNS = [KEY, "coins", "memo"];
+const NUMBERS = ["amount", "coins", "fee"];
+const JAPANESE = new Map([
+  ...["宛先", "送金先", "振込先", "支払先", "受取人", "アドレス"].map((word) => [word, KEY]),
+  ...["金額", "送金額", "コイン"].map((word) => [word, "coins"]),
+  ...["メモ", "摘要", "備考"].map((word) => [word, "memo"]),
+]);
+
+/** The two cells that a number such as 1,000 becomes. Only a number that begins with 0 is certainly no fee. */
+const BEGINNING = /^\D*\d[\d.]*$/;
+const END_IN_MEMO = /^\d{1,3}(\.\d+)?( ?[A-Z]{2,12}| ?mon| ?円)?$/;
+const END_IN_NUMBER = /^0\d+(\.\d+)?\D*$/;
 
 /** Something that cannot be read with certainty: the key of the page's words for it, and the values in them. */
 export class Unclear extends Error {
@@ -19,7 +30,7 @@ export class Unclear extends Error {
 }
 
 /**
- * The separator and the rows of a table. Each row has its line number, its cells by column, and perhaps a problem.
+ * The separator, the units in the headings, and the rows of a table. Each row has its line number, its cells by column, and perhaps a problem.
  *
  * @param isName tells whether a cell names a known recipient; such a line is never skipped as a title
  */
@@ -29,7 +40,8 @@ export function readTable(text, isName) {
     return readWithoutHead(text);
   }
   const [{ cells }, ...rows] = parse(text.slice(head.start), head.separator, head.line);
-  const names = cells.map(nameOf);
+  const headings = cells.map(headingOf);
+  const names = headings.map(([name]) => name);
   const named = names.filter(Boolean);
   const unknown = named.find((name) => !COLUMNS.includes(name));
   if (unknown) {
@@ -39,7 +51,8 @@ export function readTable(text, isName) {
     throw new Unclear("payoutColumnTwice");
   }
   const filled = rows.filter((row) => row.cells.some(Boolean));
-  return { separator: head.separator, names: named, rows: filled.map((row) => assign(row, names, head.separator)) };
+  const { separator } = head;
+  return { separator, names: named, units: new Map(headings), rows: filled.map((row) => assign(row, names, separator)) };
 }
 
 /** Only the page accepts this form, because the user sees in the preview how it was read. */
@@ -49,11 +62,11 @@ function readWithoutHead(text) {
     .filter((row) => row.cells.some(Boolean))
     // "Aiko,1,5" may mean 1.5 coins, or 1 coin with the memo 5.
     .map((row) => assign(row, DEFAULT_COLUMNS, separator, /^\d[\d.]*,\d[\d.]*$/.test(row.cells.slice(1, 3).join())));
-  return { separator, names: DEFAULT_COLUMNS, rows };
+  return { separator, names: DEFAULT_COLUMNS, units: new Map(), rows };
 }
 
-function assign({ line, cells }, names, separator, split = cells.length > names.length && hasHalves(cells)) {
-  const unclear = cells.some((cell, at) => cell && !names[at]) || (separator === "," && split);
+function assign({ line, cells, text }, names, separator, split = cells.length > names.length && hasHalves(cells)) {
+  const unclear = cells.some((cell, at) => cell && !names[at]) || (separator === "," && (split || spills(cells, names, text)));
   return {
     line,
     cells: Object.fromEntries(names.map((name, at) => [name, cells[at] ?? ""])),
@@ -66,7 +79,23 @@ function hasHalves(cells) {
   return cells.some((cell, at) => at > 0 && /^\d+$/.test(cell) && /^\d+$/.test(cells[at - 1]));
 }
 
-function nameOf(cell) {
+/** Whether the end of a number may stand in the next column. Quotes or a space between the two cells rule that out. */
+function spills(cells, names, text) {
+  return cells.slice(1, names.length).some((cell, before) => {
+    const end = names[before + 1] === "memo" ? END_IN_MEMO : END_IN_NUMBER;
+    const isNumber = NUMBERS.includes(names[before]) && BEGINNING.test(cells[before]);
+    return isNumber && end.test(cell) && text.includes(`${cells[before]},${cell}`);
+  });
+}
+
+/** The column that a cell names, and the unit in brackets after it. */
+function headingOf(cell) {
+  const [, name = nameOf(cell), unit = ""] = /^([^(]+)\(([^()]*)\)$/.exec(nameOf(cell)) ?? [];
+  return [JAPANESE.get(name.trim()) ?? name.trim(), unit.trim()];
+}
+
+/** A word without the differences of width and case. */
+export function nameOf(cell) {
   return cell.normalize("NFKC").trim().toLowerCase();
 }
 
@@ -78,7 +107,7 @@ function findHead(text, isName) {
     line++;
     const separator = SEPARATORS.find((sign) => {
       const cells = match[1].split(sign);
-      return cells.length > 1 && cells.some((cell) => nameOf(cell.replaceAll('"', "")) === KEY);
+      return cells.length > 1 && cells.some((cell) => headingOf(cell.replaceAll('"', ""))[0] === KEY);
     });
     if (separator) {
       if (data) {
@@ -98,6 +127,7 @@ function parse(text, separator, firstLine) {
   const rows = [];
   let row = { line: firstLine, cells: [] };
   let line = firstLine;
+  let start = 0;
   let cell = "";
   let state = "plain";
   const endCell = () => {
@@ -105,9 +135,10 @@ function parse(text, separator, firstLine) {
     cell = "";
     state = "plain";
   };
-  const endRow = () => {
+  const endRow = (end) => {
     endCell();
-    rows.push(row);
+    rows.push({ ...row, text: text.slice(start, end) });
+    start = end;
     row = { line: line + 1, cells: [] };
   };
   for (let at = 0; at < text.length; at++) {
@@ -125,7 +156,7 @@ function parse(text, separator, firstLine) {
     } else if (sign === separator) {
       endCell();
     } else if (endsLine) {
-      endRow();
+      endRow(at);
     } else if (state === "closed" && sign.trim()) {
       throw new Unclear("payoutQuotes", row.line);
     } else if (state === "plain" && sign === '"' && !cell.trim()) {
@@ -139,7 +170,7 @@ function parse(text, separator, firstLine) {
   if (state === "quoted") {
     throw new Unclear("payoutQuotes", row.line);
   }
-  endRow();
+  endRow(text.length);
   return rows;
 }
 

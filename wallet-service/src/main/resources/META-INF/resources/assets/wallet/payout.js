@@ -67,10 +67,11 @@ async function readFile(form) {
     parts.text.value = await readText(file, parts.encoding.value);
     preview(form);
   } catch (failure) {
-    if (!(failure instanceof Unclear)) {
-      throw failure;
-    }
     parts.preview.hidden = true;
+    if (!(failure instanceof Unclear)) {
+      explain(parts.error, failure);
+      return;
+    }
     parts.encodingField.hidden = failure.words !== "payoutEncodingUnknown";
     parts.error.textContent = say(failure.words);
   }
@@ -108,7 +109,7 @@ function read(text) {
     return say("payoutTooLong");
   }
   try {
-    const payout = readPayments(text, isName);
+    const payout = readPayments(text, symbol(), isName);
     const { length } = payout;
     return length === 0 || length > MAX_LINES ? say(length === 0 ? "payoutNoLines" : "payoutTooLong") : payout;
   } catch (failure) {

@@ -2,20 +2,25 @@ package dev.rensa.wallet.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.fixture.PayoutTexts;
+import dev.rensa.wallet.fixture.TestWorkbook;
+import dev.rensa.wallet.fixture.TestWorkbook.Cell;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.transfer.Order;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,9 +47,9 @@ class PayoutReaderTest {
         byte[] file = table.text().getBytes(StandardCharsets.UTF_8);
 
         if (table.api() == null) {
-            assertThat(read(file, null)).isEqualTo(table.lines());
+            assertThat(read(file, null, table.coin())).isEqualTo(table.lines());
         } else {
-            assertThatThrownBy(() -> read(file, null))
+            assertThatThrownBy(() -> read(file, null, table.coin()))
                     .isInstanceOf(ApiProblem.class)
                     .hasMessageContaining(table.api());
         }
@@ -61,20 +66,21 @@ class PayoutReaderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "windows-1252, Café",
-        "ISO-8859-1, Café – €5",
-        "Shift_JIS, 給与①髙橋",
-        "windows-31j, 給与①髙橋",
-        "GBK, 工资",
-        "gb2312, 工资",
-        "UTF-16LE, Café 給与"
+        "windows-1252, windows-1252, Café",
+        "ISO-8859-1, windows-1252, Café – €5",
+        "Shift_JIS, windows-31j, 給与①髙橋",
+        "cp932, windows-31j, 桧山様 10時～12時 ①髙橋",
+        "GBK, GBK, 工资",
+        "gb2312, GBK, 工资",
+        "CP936, x-mswin-936, 工资 €5",
+        "EUC-KR, x-windows-949, 똠방각하",
+        "cp949, x-windows-949, 똠방각하",
+        "Big5, x-windows-950, 恒 €5",
+        "cp950, x-windows-950, 恒 €5",
+        "cp874, x-windows-874, เงินเดือน €5",
+        "UTF-16LE, UTF-16LE, Café 給与"
     })
-    void shouldReadTheDeclaredEncoding(String encoding, String memo) {
-        String written = switch (encoding) {
-            case "ISO-8859-1" -> "windows-1252";
-            case "Shift_JIS" -> "windows-31j";
-            default -> encoding;
-        };
+    void shouldReadTheDeclaredEncoding(String encoding, String written, String memo) {
         byte[] file = ("recipient,coins,memo\n" + AIKO + ",1," + memo + "\n").getBytes(Charset.forName(written));
 
         assertThat(memo(file, encoding)).isEqualTo(memo);
@@ -91,7 +97,7 @@ class PayoutReaderTest {
         byte[] file = ("recipient,coins,memo\n" + AIKO + ",1,tea\n" + AIKO + ",1," + memo + "\n")
                 .getBytes(Charset.forName(encoding));
 
-        assertThatThrownBy(() -> PayoutReader.csv(file, null))
+        assertThatThrownBy(() -> memo(file, null))
                 .isInstanceOf(ApiProblem.class)
                 .hasMessageContaining(problem)
                 .hasMessageContaining("charset=windows-1252");
@@ -101,24 +107,71 @@ class PayoutReaderTest {
     void shouldRefuseBytesThatAreNotOfTheDeclaredEncoding() {
         byte[] file = ("recipient,coins,memo\n" + AIKO + ",1,Café\n").getBytes(Charset.forName("windows-1252"));
 
-        assertThatThrownBy(() -> PayoutReader.csv(file, "utf-8")).hasMessageContaining("line 2 is not utf-8");
-        assertThatThrownBy(() -> PayoutReader.csv(file, "latin-9000")).hasMessageContaining("`latin-9000`");
+        assertThatThrownBy(() -> memo(file, "utf-8")).hasMessageContaining("line 2 is not utf-8");
+        assertThatThrownBy(() -> memo(file, "latin-9000")).hasMessageContaining("`latin-9000`");
     }
 
     @Test
-    void shouldNameAWorkbookForWhatItIs() {
+    void shouldSayHowToSaveAWorkbookThatCannotBeRead() {
         byte[] file = "PK\u0003\u0004\u0014".getBytes(StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> PayoutReader.csv(file, null)).hasMessageContaining("save it as `CSV UTF-8`");
+        assertThatThrownBy(() -> memo(file, null)).hasMessageContaining("save it as .xlsx");
+    }
+
+    @Test
+    void shouldReadAWorkbookAsItIsShown() {
+        byte[] file = new TestWorkbook()
+                .row("12月の給与")
+                .row()
+                .row("宛先", "金額", "メモ")
+                .row(AIKO, 1.125, "給与; \"12月\"")
+                .row(AIKO, new Cell("<f>0.1+0.2</f><v>0.30000000000000004</v>", "0.00"), 1.125)
+                .row(AIKO, new Cell("<v>1000</v>", "#,##0\\ \"RNS\";[Red]-#,##0"), new Cell("<v>46381</v>", "yyyy/m/d"))
+                .row(AIKO, "5 RNS", new Cell("<v>42</v>", "00000"))
+                .row("合計", new Cell("<f>SUM(B4:B7)</f><v>1006.425</v>", "General"))
+                .bytes();
+
+        assertThat(read(file, null, "RNS"))
+                .containsExactly(
+                        List.of(AIKO, "112500000", "給与; \"12月\""),
+                        List.of(AIKO, "30000000", "1.125"),
+                        List.of(AIKO, "100000000000", "2026-12-25"),
+                        List.of(AIKO, "500000000", "00042"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unclearWorkbooks")
+    void shouldRefuseAWorkbookWhoseMeaningIsNotCertain(TestWorkbook workbook, String problem) {
+        assertThatThrownBy(() -> read(workbook.bytes(), null, "RNS"))
+                .isInstanceOf(ApiProblem.class)
+                .hasMessageContaining(problem);
+    }
+
+    static Stream<Arguments> unclearWorkbooks() {
+        return Stream.of(
+                arguments(under("Amount", new Cell("<v>250</v>", "0.00")), "`250.00` has decimals"),
+                arguments(under("coins", new Cell("<v>250</v>", "[$$-409]#,##0")), "the unit `$`"),
+                arguments(under("coins", new Cell("<v>0.5</v>", "0%")), "the unit `%`"),
+                arguments(under("coins", new Cell("<v>46381</v>", "d.m.")), "is not a number"),
+                arguments(under("coins", "1.000"), "can mean 1000 or 1.000"),
+                arguments(under("coins", new Cell("<f>C2*2</f>", "General")), "the cell B2 has no value"),
+                arguments(under("coins", 1).hiddenRow(AIKO, 2), "row 3 is hidden"),
+                arguments(under("coins", 1).twice(), "several sheets"),
+                arguments(under("coins", new Cell("</c><c r='ZZZZZZ2'>", "General")), "too large"),
+                arguments(under("coins", new Cell(" ".repeat(17 << 20), "General")), "too large"));
+    }
+
+    private static TestWorkbook under(String heading, Object cell) {
+        return new TestWorkbook().row("recipient", heading).row(AIKO, cell);
     }
 
     private static String memo(byte[] file, @Nullable String charset) {
-        return read(file, charset).getFirst().getLast();
+        return read(file, charset, "RNS").getFirst().getLast();
     }
 
-    private static List<List<String>> read(byte[] file, @Nullable String charset) {
+    private static List<List<String>> read(byte[] file, @Nullable String charset, String symbol) {
         List<Order> orders = PayoutReader.orders(
-                PayoutReader.csv(file, charset),
+                PayoutReader.table(file, charset, symbol),
                 line -> RequestReader.order(line, NETWORK, (urgency, bytes) -> Amount.ofMon(1), () -> 0));
         return orders.stream()
                 .map(order -> List.of(

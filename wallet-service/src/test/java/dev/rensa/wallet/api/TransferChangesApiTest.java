@@ -13,6 +13,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.TestWorkbook;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.RestAssured;
@@ -96,6 +97,16 @@ class TransferChangesApiTest {
                 .path("id");
 
         when().get("/wallets/" + id + "/payouts/" + payout).then().body("transfers.memo", contains("Café"));
+    }
+
+    @Test
+    void shouldPayAWorkbook() {
+        byte[] workbook =
+                new TestWorkbook().row("recipient", "amount").row(RECIPIENT, 7).bytes();
+
+        payout(wallet(1000), "workbook", TestWorkbook.MEDIA_TYPE, workbook)
+                .statusCode(202)
+                .body("lines", equalTo(1));
     }
 
     @Test

@@ -12,11 +12,13 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.PayoutTexts;
+import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +32,13 @@ class PayoutPageTest extends PageTestBase {
 
     /** What the page's own script reads in a text: payments, or the key of its words for what is wrong. */
     private static final String READ = """
-            async (text) => {
+            async ([text, symbol]) => {
               const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
               try {
-                const lines = readPayments(text);
+                const lines = readPayments(text, symbol);
                 const wrong = lines.find((line) => line.problem);
                 if (wrong) throw wrong.problem;
-                const again = readPayments(writePayments(lines));
+                const again = readPayments(writePayments(lines), symbol);
                 return again.map(({ recipient, mon, memo }) => [recipient, String(mon), memo]);
               } catch (unclear) {
                 return [unclear.words, ...unclear.values.slice(0, unclear.words === "payoutColumnUnknown" ? 2 : 1)].join(" ");
@@ -51,7 +53,7 @@ class PayoutPageTest extends PageTestBase {
         Page page = open("en", ColorScheme.LIGHT, DESKTOP);
         page.navigate("/#/wallets/" + wallet);
         link(page, "Pay many").click();
-        page.getByLabel("File (CSV)")
+        page.getByLabel("File (CSV or Excel)")
                 .setInputFiles(
                         file("recipient,coins,memo\n" + AIKO + ",1.25,\"November, all of it\"\n" + REN + ",2,\n"));
         assertThat(page.locator(".total dd")).hasText("3.25 RNS");
@@ -130,7 +132,7 @@ class PayoutPageTest extends PageTestBase {
         page.navigate("/");
 
         for (PayoutTexts.Case table : PayoutTexts.all()) {
-            Object read = page.evaluate(READ, table.text());
+            Object read = page.evaluate(READ, List.of(table.text(), table.coin()));
 
             Assertions.assertThat(read).as(table.name()).isEqualTo(table.page() == null ? table.lines() : table.page());
         }
@@ -156,13 +158,29 @@ class PayoutPageTest extends PageTestBase {
     }
 
     @Test
+    void shouldShowThePaymentsOfAWorkbookOrWhyItCannotBeRead() {
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/wallets/" + WalletSteps.wallet("Workbook") + "/payouts");
+        Locator file = page.getByLabel("File (CSV or Excel)");
+        TestWorkbook workbook = new TestWorkbook().row("宛先", "金額").row(AIKO, 1.125);
+
+        file.setInputFiles(new FilePayload("payroll.xlsx", TestWorkbook.MEDIA_TYPE, workbook.bytes()));
+        assertThat(page.locator("[data-part=sum]")).hasText("1.125 RNS");
+
+        byte[] filtered = workbook.hiddenRow(REN, 2).bytes();
+        file.setInputFiles(new FilePayload("filtered.xlsx", TestWorkbook.MEDIA_TYPE, filtered));
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Row 3 is hidden");
+        expectConsoleError("400");
+    }
+
+    @Test
     void shouldAskForTheEncodingOfAFileThatDoesNotTellIt() {
         String wallet = WalletSteps.wallet("Old spreadsheet");
         Page page = open("ja", ColorScheme.LIGHT, PHONE);
         page.navigate("/#/wallets/" + wallet + "/payouts");
         byte[] file = ("recipient,coins,memo\n" + AIKO + ",1,給与\n").getBytes(Charset.forName("windows-31j"));
 
-        page.getByLabel("ファイル（CSV）").setInputFiles(new FilePayload("payroll.csv", "text/csv", file));
+        page.getByLabel("ファイル（CSV または Excel）").setInputFiles(new FilePayload("payroll.csv", "text/csv", file));
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("文字コードが UTF-8 ではありません");
         Chromium.requireAccessible(page);
         page.getByLabel("ファイルの文字コード").selectOption("shift_jis");

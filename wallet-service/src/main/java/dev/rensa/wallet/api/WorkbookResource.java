@@ -1,0 +1,37 @@
+package dev.rensa.wallet.api;
+
+import dev.rensa.wallet.sheet.SheetException;
+import dev.rensa.wallet.sheet.Workbook;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the page the text of a workbook, which it shows before it pays. This is no part of the public API. */
+@Path("/workbooks/payouts")
+@RunOnVirtualThread
+public class WorkbookResource {
+
+    static final String XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    /** The cells of a sheet, with semicolons between them. */
+    public record Table(String text) {}
+
+    @POST
+    @RolesAllowed("spender")
+    @Consumes(XLSX)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(hidden = true)
+    public Table read(byte @Nullable [] body) {
+        try {
+            return new Table(Workbook.text(RequestReader.body(body)));
+        } catch (SheetException e) {
+            throw ApiProblem.malformed(String.valueOf(e.getMessage()));
+        }
+    }
+}

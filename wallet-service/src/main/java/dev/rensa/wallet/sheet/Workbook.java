@@ -1,0 +1,172 @@
+package dev.rensa.wallet.sheet;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.SheetVisibility;
+
+/**
+ * Turns a workbook (.xlsx) into a text that {@link Sheet} and the wallet's page read. The separator is a semicolon, so
+ * that a text such as 1.000 in a cell stays ambiguous. Each line has the number of its row, unless cells have line breaks.
+ */
+public final class Workbook {
+
+    /** The first bytes of ZIP (.xlsx, .ods) and OLE 2 (.xls, and workbooks with a password). */
+    private static final List<String> BEGINNINGS = List.of("PK\u0003\u0004", "\u00d0\u00cf\u0011\u00e0");
+
+    /** Largest size of all parts after unpacking, in bytes: twice that of 10,000 rows with the longest memos. */
+    private static final int MAX_UNPACKED_BYTES = 16 << 20;
+
+    /** Longest text in characters, as for a payout that is sent as text. */
+    private static final int MAX_CHARACTERS = 6 << 20;
+
+    /** Most cells of a sheet, counting the empty ones between them. */
+    private static final int MAX_CELLS = 2_000_000;
+
+    /** A cell beyond the last column that spreadsheets have. The library would allocate all cells before it. */
+    private static final Pattern FAR_CELL = Pattern.compile("\\sr\\s*=\\s*[\"'](?:[$A-Za-z]{4}|[$A-Za-z]*&)");
+
+    private static final Pattern THREE_DECIMALS = Pattern.compile("(\\.[0-9]{3})(?![0-9])");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[;,|\t\"\r\n]");
+
+    private Workbook() {}
+
+    /** Whether a file comes from a spreadsheet program and is no text. */
+    public static boolean isOne(byte[] file) {
+        return BEGINNINGS.contains(new String(file, 0, Math.min(file.length, 4), StandardCharsets.ISO_8859_1));
+    }
+
+    /**
+     * The text of the only visible sheet that has content.
+     *
+     * @throws SheetException if the file is no .xlsx, or it is not certain what is to be paid
+     */
+    public static String text(byte[] file) {
+        try {
+            requireBounded(file);
+            try (ReadableWorkbook workbook =
+                    new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(true, false))) {
+                return onlySheet(workbook);
+            }
+        } catch (SheetException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            // The library reports damage with many kinds of exceptions.
+            throw new SheetException(
+                    "this workbook cannot be read: save it as .xlsx without a password, or as `CSV UTF-8`");
+        }
+    }
+
+    private static void requireBounded(byte[] file) throws IOException {
+        try (ZipFile zip = ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
+                .get()) {
+            int left = MAX_UNPACKED_BYTES;
+            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+                try (InputStream content = zip.getInputStream(entry)) {
+                    byte[] part = content.readNBytes(left + 1);
+                    left -= part.length;
+                    if (left < 0
+                            || FAR_CELL.matcher(new String(part, StandardCharsets.ISO_8859_1))
+                                    .find()) {
+                        throw tooLarge();
+                    }
+                }
+            }
+        }
+    }
+
+    private static String onlySheet(ReadableWorkbook workbook) throws IOException {
+        String found = "";
+        for (var sheet : workbook.getSheets().toList()) {
+            if (sheet.getVisibility() != SheetVisibility.VISIBLE) {
+                continue;
+            }
+            try (Stream<Row> rows = sheet.openStream()) {
+                String text = lines(rows.iterator());
+                if (!found.isEmpty() && !text.isEmpty()) {
+                    throw new SheetException(
+                            "the workbook has several sheets with content: keep only the one that is to be paid");
+                }
+                found += text;
+            }
+        }
+        return found;
+    }
+
+    private static String lines(Iterator<Row> rows) {
+        StringBuilder text = new StringBuilder();
+        Set<Integer> amounts = new HashSet<>();
+        int lines = 0;
+        long cells = 0;
+        while (rows.hasNext()) {
+            Row row = rows.next();
+            cells += row.getCellCount();
+            if (cells > MAX_CELLS || row.getRowNum() > MAX_CELLS) {
+                throw tooLarge();
+            }
+            String line = line(row, amounts, MAX_CHARACTERS - text.length());
+            if (line.isEmpty()) {
+                continue;
+            }
+            if (row.isHidden()) {
+                throw new SheetException(
+                        "row " + row.getRowNum() + " is hidden: show it if it is to be paid, or delete it");
+            }
+            int empty = Math.max(0, row.getRowNum() - 1 - lines);
+            text.repeat('\n', empty).append(line).append('\n');
+            lines += empty + 1;
+        }
+        return text.toString();
+    }
+
+    /**
+     * The cells of a row, without the empty ones at its end.
+     *
+     * @param amounts the columns with amounts, to which the headings of this row are added
+     * @param room how many characters the line may have
+     */
+    private static String line(Row row, Set<Integer> amounts, int room) {
+        List<String> cells = new ArrayList<>();
+        int left = room;
+        for (Cell cell : row) {
+            String text = CellText.of(cell);
+            left -= text.length() + 1;
+            if (left < 0) {
+                throw tooLarge();
+            }
+            if (amounts.contains(cells.size()) && cell != null && cell.getValue() instanceof BigDecimal) {
+                // A number of the workbook is certain, and a fourth decimal says so in the text.
+                text = THREE_DECIMALS.matcher(text).replaceFirst("$10");
+            } else if (Columns.NUMBERS.contains(Columns.Heading.of(text).column())) {
+                amounts.add(cells.size());
+            }
+            cells.add(NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text);
+        }
+        while (!cells.isEmpty() && cells.getLast().isEmpty()) {
+            cells.removeLast();
+        }
+        return String.join(";", cells);
+    }
+
+    private static SheetException tooLarge() {
+        return new SheetException("the workbook is too large: copy the payments into a new one");
+    }
+}
