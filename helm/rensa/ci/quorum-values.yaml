@@ -1,4 +1,5 @@
 # A quorum network with four validators and one follower. ./rensa genesis creates such values and the Secrets.
+# Take the names of the Secrets from its secrets.yaml.
 production: true
 genesis:
   existingConfigMap: points-genesis

@@ -8,6 +8,8 @@ import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +167,7 @@ class ClusterExamplesIT {
     }
 
     @Test
-    void shouldRunTheQuorumNetworkOfTheGenesisCommand() {
+    void shouldRunTheQuorumNetworkOfTheGenesisCommand() throws IOException {
         Namespace.run(
                 Namespace.ROOT.resolve("rensa").toString(),
                 "genesis",
@@ -175,7 +177,18 @@ class ClusterExamplesIT {
         namespace.kubectl("apply", "--filename=" + directory.resolve("secrets.yaml"));
         namespace.kubectl("create", "configmap", "points-genesis", "--from-file=" + directory.resolve("genesis.json"));
 
-        network.install(example("quorum"));
+        // The names of the Secrets contain the network's hash.
+        String secrets = Files.readAllLines(directory.resolve("secrets.yaml")).stream()
+                .filter(line -> line.startsWith("  name: ") && line.endsWith("-wallet"))
+                .map(line -> line.replaceAll("^  name: |-wallet$", ""))
+                .findFirst()
+                .orElseThrow();
+        Path values = Files.writeString(
+                directory.resolve("example.yaml"),
+                Files.readString(Installation.CHART.resolve("ci/quorum-values.yaml"))
+                        .replace("existingSecret: points", "existingSecret: " + secrets));
+
+        network.install("--values=" + values);
         network.awaitAgreement(5);
 
         assertThat(network.helmTest()).contains("Every node has the new final block.");

@@ -28,9 +28,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Makes the genesis document of a quorum network, its validators' keys and the values for the chart. */
@@ -45,18 +47,31 @@ final class GenesisCommand implements Callable<Integer> {
     private static final long CHECKPOINT_INTERVAL = 100;
     private static final int SYMBOL_LETTERS = 4;
     private static final int OWNER_WORDS = 24;
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
+    /** Options that say who owns the coins. */
+    private static final List<String> OWNERS = List.of("--owner", "--accounts-of", "--for-tests");
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--name", required = true, description = "display name of the network")
+    @Option(names = "--name", required = true, description = "display name of the network, up to 64 characters")
     private String name = "";
 
-    @Option(names = "--symbol", description = "symbol of the coin, such as PTS (default: letters of the name)")
+    @Option(
+            names = "--symbol",
+            description = "symbol of the coin, such as PTS, up to 12 characters (default: letters of the name)")
     private @Nullable String symbol;
 
-    @Option(names = "--supply", description = "total number of coins (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--supply",
+            description = "total number of coins, at most " + CoinOption.MAX_COINS + " (default: ${DEFAULT-VALUE})")
     private String supply = "1000000";
+
+    @Option(
+            names = "--minimum-fee",
+            description = "least fee of a transaction in coins; it can never be changed (default: ${DEFAULT-VALUE})")
+    private String minimumFee = "0";
 
     @Option(
             names = "--owner",
@@ -69,12 +84,13 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--interval",
-            description = "minimum time between blocks in milliseconds (default: ${DEFAULT-VALUE})")
+            description = "minimum time between blocks in milliseconds, up to a day (default: ${DEFAULT-VALUE})")
     private long intervalMillis = 1_000;
 
     @Option(
             names = "--heartbeat",
-            description = "seconds after which a block is made without transactions (default: ${DEFAULT-VALUE})")
+            description =
+                    "seconds after which a block is made without transactions, from the interval to a day (default: ${DEFAULT-VALUE})")
     private long heartbeatSeconds = 60;
 
     @Option(
@@ -105,6 +121,8 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        refuseIgnoredOptions();
+        checkTimes();
         NetworkFolder folder = new NetworkFolder(directory, random);
         folder.checkEmpty();
         List<PrivateKey> keys = newKeys();
@@ -112,9 +130,11 @@ final class GenesisCommand implements Callable<Integer> {
                 isOwnerNew() ? Optional.of(Mnemonic.generate(random, OWNER_WORDS)) : Optional.empty();
         Genesis genesis = genesis(keys, words);
         folder.write(genesis, keys, words);
-        PrintWriter out = out();
+        PrintWriter out = command().getOut();
         out.println("Created the network " + genesis.name() + " (" + genesis.networkHash() + "). Validators: "
                 + keys.size() + ", accounts: " + genesis.allocations().size() + ".");
+        summary(genesis).forEach(line -> out.println("  " + line));
+        out.println();
         folder.describe(words.isPresent()).forEach(line -> out.println("  " + line));
         out.println();
         out.println("Try it here:       ./rensa up --genesis " + folder.genesisFile());
@@ -124,11 +144,50 @@ final class GenesisCommand implements Callable<Integer> {
         return 0;
     }
 
-    private PrintWriter out() {
+    /** What can never be changed afterwards. */
+    private List<String> summary(Genesis genesis) {
+        List<Allocation> accounts = genesis.allocations();
+        Amount total = accounts.stream().map(Allocation::amount).reduce(Amount.ZERO, Amount::plus);
+        String owners = accounts.size() == 1
+                ? new Address(genesis.addressPrefix(), accounts.getFirst().account()).toString()
+                : accounts.size() + " accounts";
+        return List.of(
+                "supply        " + total.toCoins() + " " + genesis.coinSymbol() + "; no more can be created",
+                "owned by      " + owners,
+                "minimum fee   " + genesis.minimumFee().toCoins() + " " + genesis.coinSymbol(),
+                "blocks        at least " + intervalMillis + " ms apart, and every " + heartbeatSeconds
+                        + " s without transactions");
+    }
+
+    private void refuseIgnoredOptions() {
+        ParseResult given = command().getParseResult();
+        List<String> owners = OWNERS.stream().filter(given::hasMatchedOption).toList();
+        if (owners.size() > 1) {
+            throw new SetupException(String.join(" and ", owners) + " each say who owns the coins: give only one.");
+        }
+        if (accountsOf != null && given.hasMatchedOption("--supply")) {
+            throw new SetupException("--accounts-of copies the supply of that network: leave --supply out.");
+        }
+        if (accountsOf == null && height != null) {
+            throw new SetupException("--at needs --accounts-of.");
+        }
+    }
+
+    private void checkTimes() {
+        if (intervalMillis < 1 || intervalMillis > LONGEST_PAUSE.toMillis()) {
+            throw new SetupException("--interval must be 1 to " + LONGEST_PAUSE.toMillis() + " milliseconds.");
+        }
+        long least = Math.ceilDiv(intervalMillis, Duration.ofSeconds(1).toMillis());
+        if (heartbeatSeconds < least || heartbeatSeconds > LONGEST_PAUSE.toSeconds()) {
+            throw new SetupException("--heartbeat must be " + least + " to " + LONGEST_PAUSE.toSeconds() + " seconds.");
+        }
+    }
+
+    private CommandLine command() {
         if (spec == null) {
             throw new IllegalStateException("picocli has not set the command specification");
         }
-        return spec.commandLine().getOut();
+        return spec.commandLine();
     }
 
     private boolean isOwnerNew() {
@@ -172,7 +231,7 @@ final class GenesisCommand implements Callable<Integer> {
                     1,
                     CHECKPOINT_INTERVAL,
                     Block.MAX_TRANSACTION_BYTES / 2,
-                    Amount.ZERO,
+                    CoinOption.read("--minimum-fee", minimumFee),
                     copy.map(AccountCopy::allocations)
                             .orElseGet(() -> List.of(new Allocation(owner(prefix, words), all()))),
                     Optional.of(new QuorumRules(
@@ -212,15 +271,11 @@ final class GenesisCommand implements Callable<Integer> {
     }
 
     private Amount all() {
-        try {
-            Amount coins = Amount.ofCoins(supply);
-            if (coins.isZero()) {
-                throw new SetupException("--supply must be more than 0.");
-            }
-            return coins;
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new SetupException("--supply must be a number of coins such as 1000000 or 2.5.");
+        Amount coins = CoinOption.read("--supply", supply);
+        if (coins.isZero()) {
+            throw new SetupException("--supply must be more than 0.");
         }
+        return coins;
     }
 
     private String symbolOfName() {

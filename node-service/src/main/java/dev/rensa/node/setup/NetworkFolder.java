@@ -28,6 +28,11 @@ final class NetworkFolder {
     private static final String VALUES = "values.yaml";
     private static final String WORDS = "owner-words.txt";
 
+    /** With the hash and the longest suffix a name has at most 63 characters. */
+    private static final int NAME_LETTERS = 40;
+
+    private static final int HASH_DIGITS = 8;
+
     private final Path directory;
     private final SecureRandom random;
 
@@ -59,7 +64,7 @@ final class NetworkFolder {
     }
 
     void write(Genesis genesis, List<PrivateKey> keys, Optional<Mnemonic> words) {
-        String name = objectName(genesis.name());
+        String name = objectName(genesis);
         try {
             Files.createDirectories(directory);
             String document = GenesisDocument.of(genesis).toJson();
@@ -74,11 +79,17 @@ final class NetworkFolder {
         }
     }
 
-    /** A name that Kubernetes permits. */
-    private static String objectName(String network) {
-        String name =
-                network.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        return name.isEmpty() ? "network" : name;
+    /**
+     * A name that Kubernetes permits. The network's hash makes it unique: Secrets of the same name would replace the keys
+     * of another network.
+     */
+    private static String objectName(Genesis genesis) {
+        String letters = genesis.name()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceAll("^-|-$", "");
+        String name = letters.isEmpty() ? "network" : letters.substring(0, Math.min(letters.length(), NAME_LETTERS));
+        return name + "-" + genesis.networkHash().toHex().substring(0, HASH_DIGITS);
     }
 
     private String secretsOf(String name, List<PrivateKey> keys) {

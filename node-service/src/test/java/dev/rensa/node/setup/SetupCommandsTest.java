@@ -35,6 +35,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SetupCommandsTest {
     private static final Pattern KEY = Pattern.compile("node-[0-9]+\\.key: \"([0-9a-f]{64})\"");
@@ -56,7 +58,45 @@ class SetupCommandsTest {
         assertThat(genesis.quorum().orElseThrow().validators().keys()).containsExactlyElementsOf(keys("network"));
         assertThat(genesis.allocations()).containsExactly(new Allocation(owner("network"), Amount.ofCoins("2500.5")));
         assertThat(Files.readString(directory.resolve("network/values.yaml")))
-                .contains("replicas: 3", "existingSecret: caf-points-validators");
+                .contains("replicas: 3")
+                .containsPattern("existingSecret: caf-points-[0-9a-f]{8}-validators");
+    }
+
+    @Test
+    void shouldSetAMinimumFeeAndShowWhatCannotBeChangedLater() throws IOException {
+        run("genesis", "--name", "Points", "--symbol", "PTS", "--supply", "500.0000", "--minimum-fee", "0.001");
+
+        assertThat(genesis("network").minimumFee()).isEqualTo(Amount.ofMon(100_000));
+        assertThat(text()).contains(" 500 PTS", " 0.001 PTS", new Address("pts", owner("network")).toString());
+    }
+
+    @Test
+    void shouldGiveTheSecretsOfDifferentNetworksDifferentNames() throws IOException {
+        run("genesis", "--name", "東京ポイント", "--directory", path("tokyo"));
+        run("genesis", "--name", "大阪ポイント", "--directory", path("osaka"));
+
+        assertThat(secretNames("tokyo")).hasSize(2).doesNotContainAnyElementsOf(secretNames("osaka"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --supply 500.000                            | write 500000 for thousands, or 500.0000 for decimals
+        --minimum-fee 1,000                         | --minimum-fee 1,000 is ambiguous
+        --minimum-fee=-1                            | --minimum-fee must be a number
+        --supply 100000000000                       | at most 92233720368.54775807 coins
+        --supply 0.000000001                        | at most 8 decimals
+        --interval 0                                | --interval must be 1 to 86400000
+        --interval 61000                            | --heartbeat must be 61 to 86400
+        --heartbeat 9223372036854775807             | --heartbeat must be 1 to 86400
+        --owner nobody --for-tests                  | --owner and --for-tests each say who owns the coins
+        --accounts-of http://127.0.0.1:1 --supply 5 | leave --supply out
+        --at 7                                      | --at needs --accounts-of
+        """)
+    void shouldRefuseWhatItWouldMisreadOrIgnore(String options, String sentence) {
+        assertThat(run(("genesis --name Points " + options).split(" "))).isEqualTo(1);
+
+        assertThat(text()).contains(sentence);
+        assertThat(directory.resolve("network")).doesNotExist();
     }
 
     @Test
@@ -101,7 +141,6 @@ class SetupCommandsTest {
         assertThat(run("genesis", "--name", "x", "--supply", "0")).isEqualTo(1);
         assertThat(run("genesis", "--name", "x", "--validators", "64")).isEqualTo(1);
         assertThat(run("genesis", "--name", "x", "--owner", "nobody")).isEqualTo(1);
-        assertThat(run("genesis", "--name", "x", "--heartbeat", "0")).isEqualTo(1);
         assertThat(run("receipt", "nowhere.json", "--genesis", "nowhere.json")).isEqualTo(1);
 
         assertThat(text())
@@ -110,7 +149,6 @@ class SetupCommandsTest {
                 .contains("--supply must be more than 0")
                 .contains("--validators must be 1 to 63, not 64")
                 .contains("--owner is invalid")
-                .contains("`heartbeatMillis`")
                 .contains("The file nowhere.json cannot be read");
         assertThat(directory.resolve("network")).doesNotExist();
     }
@@ -214,6 +252,12 @@ class SetupCommandsTest {
                 .results()
                 .map(SetupCommandsTest::publicKey)
                 .sorted()
+                .toList();
+    }
+
+    private List<String> secretNames(String folder) throws IOException {
+        return Files.readAllLines(directory.resolve(folder).resolve("secrets.yaml")).stream()
+                .filter(line -> line.startsWith("  name: "))
                 .toList();
     }
 
