@@ -21,12 +21,15 @@ groups:
           description: A branch with more work forks deeper than rensa.max-reorg-depth or below the node's snapshot. The network may have split permanently.
           runbook: docs/operations.md, RensaBranchRefused
       - alert: RensaChainStalled
-        expr: max by (namespace, rensa) (rensa_chain_height) == max by (namespace, rensa) (rensa_chain_height offset 10m)
+        # An idle quorum network makes one block per heartbeat, which may be up to a day.
+        expr: >-
+          max by (namespace, rensa) (rensa_chain_height) == max by (namespace, rensa) (rensa_chain_height offset 10m)
+          unless max by (namespace, rensa) (rensa_quorum_heartbeat_remaining_seconds) > 0
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: No block in {{ $labels.namespace }} for a quarter of an hour
+          summary: No block in {{ $labels.namespace }} for at least a quarter of an hour
           description: No node's height has increased. No transaction is confirmed.
           runbook: docs/operations.md, RensaChainStalled
       - alert: RensaNoFinalBlocks
@@ -138,6 +141,7 @@ groups:
         expr: >-
           sum by (namespace, rensa, pod) (rate(http_server_requests_seconds_count{container="wallet", status=~"5.."}[10m]))
           > 0.01 * sum by (namespace, rensa, pod) (rate(http_server_requests_seconds_count{container="wallet"}[10m]))
+          and on (namespace, rensa, pod) rensa_wallet_nodes_usable_nodes
         for: 10m
         labels:
           severity: warning
@@ -184,6 +188,7 @@ groups:
         expr: >-
           kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-.*-node-[0-9]+|.*-wallet|.*-explorer"}
           / kubelet_volume_stats_capacity_bytes < 0.15
+          and on (namespace) (up{rensa!=""} or rensa_chain_height)
         for: 10m
         labels:
           severity: warning

@@ -48,6 +48,23 @@ class MonitoringTest {
     }
 
     @Test
+    void shouldNotAlertOnThePodsAndVolumesOfOthers() {
+        assertThat(rules())
+                .map(rule -> rule.path("expr").asText())
+                .allMatch(expression -> expression.contains("rensa_") || expression.contains("{rensa!=\"\"}"));
+    }
+
+    @Test
+    void shouldWaitForTheHeartbeatOfAnIdleQuorumNetwork() {
+        assertThat(rules())
+                .filteredOn(rule -> rule.path("alert").asText().equals("RensaChainStalled"))
+                .map(rule -> rule.path("expr").asText())
+                .singleElement()
+                .asString()
+                .containsPattern("unless .*rensa_quorum_heartbeat_remaining_seconds. > 0");
+    }
+
+    @Test
     void shouldShowWhatIsMeasured() throws IOException {
         for (Path file : dashboards()) {
             JsonNode dashboard = Manifest.read(file);

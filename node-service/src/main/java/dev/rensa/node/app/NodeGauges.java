@@ -66,6 +66,10 @@ class NodeGauges {
     }
 
     private void watchQuorum(RunningNode node) {
+        Gauge.builder("rensa.quorum.heartbeat.remaining", node, NodeGauges::secondsUntilHeartbeat)
+                .baseUnit("seconds")
+                .description("Time until an idle quorum network owes its next block; 0 on other networks")
+                .register(registry);
         Gauge.builder("rensa.quorum.voting", node, it -> count(it, ConsensusRole::isVoting))
                 .description("1 if this node is a validator that votes")
                 .register(registry);
@@ -85,6 +89,16 @@ class NodeGauges {
                 .baseUnit("validators")
                 .description("Validators that contradicted themselves")
                 .register(registry);
+    }
+
+    private static double secondsUntilHeartbeat(RunningNode node) {
+        long ageMillis = System.currentTimeMillis() - node.chain.head().header().timestampMillis();
+        return node.chain
+                        .genesis()
+                        .quorum()
+                        .map(rules -> Math.max(0, rules.heartbeatMillis() - ageMillis))
+                        .orElse(0L)
+                / 1_000.0;
     }
 
     private static int count(RunningNode node, Predicate<ConsensusRole> condition) {
