@@ -14,7 +14,7 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 /** What a released version wrote, from the test resources. */
 record ReleasedData(String version) {
 
-    /** Writes the data directories {@code node-1}, {@code wallet} and {@code explorer} into a folder. */
+    /** Writes the data directories of nodes, wallet and explorer into a folder. */
     void extract(Path home) throws IOException {
         try (TarArchiveInputStream archive =
                 new TarArchiveInputStream(new XZCompressorInputStream(open("data.tar.xz")))) {
@@ -33,6 +33,13 @@ record ReleasedData(String version) {
     /** The values that must be there. */
     JsonNode expected() throws IOException {
         return new ObjectMapper().readTree(bytes("expected.json"));
+    }
+
+    /** The OpenAPI document of {@code node}, {@code wallet} or {@code explorer}. */
+    JsonNode api(String service) throws IOException {
+        try (InputStream document = new XZCompressorInputStream(open("openapi-" + service + ".json.xz"))) {
+            return new ObjectMapper().readTree(document);
+        }
     }
 
     byte[] bytes(String file) throws IOException {

@@ -3,6 +3,7 @@ package dev.rensa.network.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.network.client.WalletClient.WalletAccount;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
@@ -11,14 +12,21 @@ import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.process.RensaScript;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The present version opens what released versions wrote, finds everything there, and goes on with it. */
@@ -89,6 +97,114 @@ class ReleasedDataIT {
         assertThat(home.resolve("imported.rensa")).hasSameBinaryContentAs(chain);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = "a892541d")
+    void shouldGoOnWithAQuorumNetwork(ReleasedData released) throws IOException {
+        released.extract(home);
+        JsonNode expected = released.expected();
+        int validators = expected.at("/node/validators").size();
+        for (int number = 1; number <= validators; number++) {
+            Files.move(home.resolve("node-" + number), home.resolve("node-" + (number - 1)));
+        }
+        Genesis genesis = GenesisDocument.parse(new String(released.bytes("genesis.json"), StandardCharsets.UTF_8));
+        try (LocalNetwork network = new LocalNetwork(home, validators, genesis, Map.of());
+                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
+                LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
+            network.start(validators);
+            LocalNode first = network.nodes().getFirst();
+            assertValidator(first, expected.path("node"));
+            assertBackup(network, released);
+
+            wallet.start();
+            explorer.start();
+            wallet.awaitReady();
+            explorer.awaitReady();
+            assertWallet(wallet, expected);
+
+            payFinally(first, wallet, expected.path("wallets"));
+            awaitIndex(explorer, first.client().status().height());
+            assertThat(first.client().validators().evidence()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a892541d, receipt-epoch-0.json", "a892541d, receipt-epoch-1.json"})
+    void shouldVerifyAReceipt(ReleasedData released, String file) throws IOException {
+        Path receipt = Files.write(home.resolve(file), released.bytes(file));
+        Path genesis = Files.write(home.resolve("genesis.json"), released.bytes("genesis.json"));
+
+        assertSucceeds("verify", receipt.toString(), "--genesis", genesis.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "a892541d")
+    void shouldBreakNothingInTheApis(ReleasedData released) throws IOException {
+        try (LocalNetwork network = new LocalNetwork(home, 1, DevelopmentGenesis.get(), NODE);
+                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
+                LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
+            explorer.start();
+            start(network, wallet);
+            explorer.awaitReady();
+
+            Map<String, URI> services = Map.of(
+                    "node", network.nodes().getFirst().url(), "wallet", wallet.url(), "explorer", explorer.url());
+            for (Map.Entry<String, URI> service : services.entrySet()) {
+                try (InputStream document = service.getValue()
+                        .resolve("/q/openapi?format=json")
+                        .toURL()
+                        .openStream()) {
+                    assertThat(ApiBreaks.between(released.api(service.getKey()), new ObjectMapper().readTree(document)))
+                            .as("breaking changes in the API of the " + service.getKey())
+                            .isEmpty();
+                }
+            }
+        }
+    }
+
+    /** The chain has grown by heartbeats, so the released tip is looked up by its height. */
+    private static void assertValidator(LocalNode node, JsonNode expected) {
+        StatusView status = node.client().status();
+        assertThat(status.nodeKey()).isEqualTo(expected.path("nodeKey").asText());
+        assertThat(status.networkHash()).isEqualTo(expected.path("networkHash").asText());
+        assertThat(node.client().hashAt(expected.path("height").asLong()))
+                .contains(expected.path("tip").asText());
+        assertThat(node.client().validators().epoch())
+                .isEqualTo(expected.path("epoch").asLong());
+        assertThat(node.client().validators().validators())
+                .map(ValidatorsView.ValidatorView::nodeKey)
+                .containsExactlyInAnyOrderElementsOf(expected.path("validators")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList());
+    }
+
+    private static void assertBackup(LocalNetwork network, ReleasedData released) throws IOException {
+        try (LocalWallet restored = new LocalWallet(network, "restored", Map.of())) {
+            restored.start();
+            restored.awaitReady();
+
+            new WalletContent(restored.url()).restore(released.bytes("wallet.backup"), PASSPHRASE);
+
+            assertWallet(restored, released.expected());
+        }
+    }
+
+    /** The fourth wallet pays the first one, and the validators make it final. */
+    private static void payFinally(LocalNode node, LocalWallet wallet, JsonNode wallets) {
+        WalletAccount recipient = account(wallets.get(0));
+        long after = wallets.at("/0/balance").asLong() + PAID;
+
+        String transfer =
+                wallet.client().transfer(account(wallets.get(3)), recipient.address(), PAID, 0, "after-the-upgrade");
+
+        Await.until(
+                "the payment is final",
+                BOUND,
+                () -> wallet.client().transfer(transfer).toString(),
+                () -> wallet.client().transfer(transfer).state().equals("final")
+                        && node.client().account(recipient.address()).balance() == after);
+    }
+
     private void assertSucceeds(String... command) {
         RensaScript.Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
@@ -124,7 +240,7 @@ class ReleasedDataIT {
                 "the explorer's index has reached block " + height,
                 BOUND,
                 () -> explorer.client().get("/api/index").toString(),
-                () -> explorer.client().get("/api/index").path("height").asLong() == height);
+                () -> explorer.client().get("/api/index").path("height").asLong() >= height);
     }
 
     /** The fourth wallet pays the first one. */
