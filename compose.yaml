@@ -76,7 +76,8 @@ services:
       QUARKUS_MANAGEMENT_HOST: 0.0.0.0
       RENSA_WALLET_DATA_DIR: /var/lib/rensa/data
       # Calls come through the network's gateway, not from the container's own machine, so none is taken without a key.
-      RENSA_WALLET_ACCESS_ADMIN_KEY: ${RENSA_WALLET_KEY:?set it to 32 characters or more, such as openssl rand -hex 32 gives}
+      # The variable is optional, because Compose would demand it for down and logs too.
+      RENSA_WALLET_ACCESS_ADMIN_KEY: ${RENSA_WALLET_KEY:-}
       RENSA_WALLET_EXPLORER_URL: http://127.0.0.1:8070
       RENSA_WALLET_NODES: http://172.16.0.2:8080,http://172.16.0.3:8080,http://172.16.0.4:8080
       JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=50 -XX:+UseCompactObjectHeaders -XX:+UseSerialGC

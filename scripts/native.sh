@@ -3,6 +3,9 @@
 # The tests that start services as processes, and together use most of their features.
 NATIVE_TESTS=DemoIT,QuorumDemoIT,ReleasedDataIT,FirstVisitIT,WalletPageIT,SharedExplorerIT,OpenApiIT,DiscoveryIT,StopWithoutNodeIT
 
+# The configuration of native programs names only the libraries for Linux.
+NATIVE_MACOS_LIBRARIES='fr/acinq/secp256k1/jni/native/darwin*/*.dylib,librocksdbjni-osx-*.jnilib'
+
 native_command() {
     local service
     for service in "$@"; do
@@ -24,7 +27,9 @@ native_command() {
 
 # Builds the programs that are older than their sources: with the GraalVM of GRAALVM_HOME, or else in a container.
 native_build() {
-    local service program builder=-Dquarkus.native.container-build=false
+    local service program builder=-Dquarkus.native.container-build=false libraries=
+    [ -z "${GRAALVM_HOME:-}" ] || [ "$(uname -s)" != Darwin ] \
+        || libraries=-Dquarkus.native.resources.includes=$NATIVE_MACOS_LIBRARIES
     for service in "$@"; do
         program=$(build_native_artifact "$service")
         [ ! -x "$program" ] || [ -n "$(build_sources "$service-service" -newer "$program")" ] || continue
@@ -38,7 +43,7 @@ native_build() {
         fi
         say "Building the native $service. This takes 5 to 15 minutes and 8 GB of memory …"
         rm -f "$root/$service-service"/target/*-{runner,cyclonedx.json}
-        build_product -Dnative "$builder" -Pimages -pl "$service-service" -am \
+        build_product -Dnative "$builder" ${libraries:+"$libraries"} -Pimages -pl "$service-service" -am \
             || fail "The native $service could not be built. The reason is above."
     done
 }

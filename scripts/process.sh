@@ -13,6 +13,15 @@ process_log() {
     printf '%s' "$home/log/$1.log"
 }
 
+# A killed service leaves its unpacked libraries in its temporary folder, so each has one that can be deleted.
+process_temporary() {
+    printf '%s' "$home/run/$1.tmp"
+}
+
+process_forget() {
+    rm -rf "$home/run/$1.pid" "$(process_temporary "$1")"
+}
+
 # What marks a process as ours beside its number, which the system gives to another program after a restart.
 process_mark() {
     case $1 in
@@ -70,11 +79,12 @@ process_running() {
 process_start() {
     local name=$1 log group id
     log=$(process_log "$name")
-    mkdir -p "$home/run" "$home/log" "$(process_data "$name")"
+    process_forget "$name"
+    mkdir -p "$(process_temporary "$name")" "$home/log" "$(process_data "$name")"
     [ ! -e "$log" ] || mv "$log" "$log.previous"
     set -- -Dquarkus.http.host=127.0.0.1 "-Dquarkus.http.port=$(service_http_port "$name")" \
         -Dquarkus.management.host=127.0.0.1 "-Dquarkus.management.port=$(service_management_port "$name")" \
-        "$(process_mark "$name")"
+        "-Djava.io.tmpdir=$(process_temporary "$name")" "$(process_mark "$name")"
     case $name in
         node-*) set -- -Xmx512m "$@" "-Drensa.name=$name" \
             -Drensa.peer.host=127.0.0.1 "-Drensa.peer.port=$(service_peer_port "$name")" \
@@ -109,7 +119,6 @@ process_start() {
         exec nohup "$@" >"$log" 2>&1 </dev/null
     ) &
     id=$!
-    rm -f "$home/run/$name.pid"
     printf '%s\n' "$id" >"$home/run/$name.pid"
     # Until the new process has become Java it does not bear the mark, and would count as gone.
     until process_id "$name" >/dev/null || ! kill -0 "$id" 2>/dev/null; do
@@ -194,7 +203,7 @@ process_kill() {
     id=$(process_id "$1") || return 0
     kill -KILL "$id" 2>/dev/null || true
     process_await_end "$1" || fail "$1 (process $id) does not end. Stop it manually."
-    rm -f "$home/run/$1.pid"
+    process_forget "$1"
 }
 
 process_terminate() {
@@ -208,7 +217,7 @@ process_terminate() {
 process_stop() {
     process_terminate "$1"
     if process_await_end "$1"; then
-        rm -f "$home/run/$1.pid"
+        process_forget "$1"
     else
         process_kill "$1"
         return 1

@@ -3,8 +3,9 @@
 PUBLISH_OPTIONS='[--aot | --native] [--own-base] [--plain-http]'
 
 publish() {
-    local registry own_base plain form out=$home/publish service
+    local registry images charts own_base plain form out=$home/publish service
     publish_options "Usage: ./rensa publish REGISTRY $PUBLISH_OPTIONS, for example registry.example.com/team" "$@"
+    publish_names
     images_revision >/dev/null || fail "The checkout has uncommitted changes. Commit them, because the images name their commit."
     kind_tools
     jdk_use
@@ -17,13 +18,13 @@ publish() {
         publish_with_jib
     fi
     publish_chart "$registry" "$out"
-    "$helm" push ${plain:+"$plain"} "$out"/rensa-*.tgz "oci://$registry/charts" \
+    "$helm" push ${plain:+"$plain"} "$out"/rensa-*.tgz "$charts" \
         || fail "The images are published, but the chart is not. Log in with helm registry login, and repeat the command."
     for service in node wallet explorer; do
         cp "$root/$service-service"/target/*-cyclonedx.json "$out/$service.cdx.json"
         cat "$out/$service.image"
     done
-    say "Published the chart oci://$registry/charts/rensa. Chart, image names and SBOMs are also in $out."
+    say "Published the chart $charts/rensa. Chart, image names and SBOMs are also in $out."
 }
 
 # Sets registry, own_base, plain and form. Takes the message for wrong arguments, and the arguments.
@@ -46,12 +47,26 @@ publish_options() {
         *.* | *:* | localhost) ;;
         *) fail "$usage" ;;
     esac
+    case ${registry%%/*} in
+        docker.io | index.docker.io | registry-1.docker.io)
+            [[ $registry =~ ^[^/]+/[^/]+$ ]] || fail "Docker Hub takes one namespace and no further path, such as docker.io/me."
+            registry=docker.io/${registry#*/}
+            ;;
+    esac
+}
+
+# Sets images, with which the name of each image begins, and charts. Docker Hub has only NAMESPACE/NAME.
+publish_names() {
+    case $registry in
+        docker.io/*) images=$registry/rensa- charts=oci://registry-1.$registry ;;
+        *) images=$registry/rensa/ charts=oci://$registry/charts ;;
+    esac
 }
 
 # Plain JVM images need no container engine, and can be built for other architectures.
 publish_with_jib() {
     # Quarkus takes only a host as the registry, so its path becomes part of the group.
-    local prefix=$registry/rensa service
+    local prefix=${images%/*} service
     local options=(-Dquarkus.container-image.push=true "-Dquarkus.container-image.registry=${prefix%%/*}"
         "-Dquarkus.container-image.group=${prefix#*/}" "-Dquarkus.container-image.tag=$(images_tag)"
         "-Dquarkus.container-image.labels.\"org.opencontainers.image.revision\"=$(images_revision)")
@@ -64,9 +79,10 @@ publish_with_jib() {
     [ -z "$plain" ] || options+=(-Dquarkus.container-image.insecure=true)
     say "Building and pushing the images …"
     rm -f "$root"/*-service/target/jib-image.digest "$root"/*-service/target/*-cyclonedx.json
-    build_maven -Dmaven.test.skip -Dunchecked -Pimages -pl node-service,wallet-service,explorer-service -am package "${options[@]}" \
-        || fail "The images could not be pushed. The reason is above. A registry usually needs docker login first."
     for service in node wallet explorer; do
+        build_maven -Dmaven.test.skip -Dunchecked -Pimages -pl "$service-service" -am package "${options[@]}" \
+            "-Dquarkus.container-image.name=${images##*/}$service" \
+            || fail "$images$service could not be pushed. The reason is above. A registry usually needs docker login first."
         publish_record "$service" "$(cat "$root/$service-service/target/jib-image.digest")"
     done
 }
@@ -80,7 +96,7 @@ publish_with_engine() {
     images_build "${options[@]}"
     tag=$(images_tag "${form#--}")
     for service in node wallet explorer; do
-        image=$registry/rensa/$service:$tag
+        image=$images$service:$tag
         say "Pushing $image …"
         "$container_program" tag "rensa/$service:$tag" "$image" && digest=$(publish_push "$image") \
             || fail "$image could not be pushed. The reason is above. A registry usually needs $container_program login first."
@@ -102,7 +118,7 @@ publish_push() {
 # Takes a service and the digest of its image.
 publish_record() {
     [[ $2 =~ ^sha256:[0-9a-f]{64}$ ]] || fail "The push did not report the digest of the $1."
-    printf '%s/rensa/%s@%s\n' "$registry" "$1" "$2" >"$out/$1.image"
+    printf '%s%s@%s\n' "$images" "$1" "$2" >"$out/$1.image"
 }
 
 publish_digest() {
@@ -115,6 +131,7 @@ publish_chart() {
     node=$(publish_digest node) wallet=$(publish_digest wallet) explorer=$(publish_digest explorer)
     cp -R "$root/helm/rensa" "$2/rensa"
     sed -e "s|^  registry: \"\"|  registry: \"$1\"|" \
+        -e "s|^\( *repository: \)rensa/|\1${images#"$1"/}|" \
         -e "/^node:/,/digest:/s|digest: \"\"|digest: $node|" \
         -e "/^wallet:/,/digest:/s|digest: \"\"|digest: $wallet|" \
         -e "/^explorer:/,/digest:/s|digest: \"\"|digest: $explorer|" "$root/helm/rensa/values.yaml" >"$2/rensa/values.yaml"

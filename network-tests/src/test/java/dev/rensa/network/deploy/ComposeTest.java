@@ -51,6 +51,12 @@ class ComposeTest {
         }
     }
 
+    /** Compose fills in variables for every command, also for {@code down} in a new shell. */
+    @Test
+    void shouldRequireNoVariable() {
+        assertThat(KubeTools.ROOT.resolve("compose.yaml")).content().doesNotContainPattern("\\$\\{\\w+:?\\?");
+    }
+
     @Test
     void shouldSetWhatTheServicesKnow() {
         for (String name : compose.services()) {

@@ -25,13 +25,13 @@ class PublishTest {
                     [ "$1" != jib ] || digest "$each" >"$root/$each-service/target/jib-image.digest"
                 done
             }
-            build_maven() { build jib; }
+            build_maven() { echo "maven $*"; build jib; }
             images_build() { echo "images $*"; build engine; }
             images_revision() { echo commit; }
             kind_tools() { helm=helm; }
             jdk_use() { :; }
             build_prepare() { :; }
-            helm() { [ "$1" = push ] && echo "Pushed the chart" || cp "$2/values.yaml" "$home"; }
+            helm() { [ "$1" = push ] && echo "Pushed the chart to ${*: -1}" || cp "$2/values.yaml" "$home"; }
             docker() {
                 echo "docker $*" >&2
                 case $1 in
@@ -83,6 +83,26 @@ class PublishTest {
 
         assertThat(outcome.succeeded()).isFalse();
         assertThat(outcome.output()).contains(engine + " login").doesNotContain("Pushed the chart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', -Dquarkus.container-image.name=rensa-wallet", "--aot, docker push docker.io/me/rensa-wallet:7.0.0"
+    })
+    void shouldUseNoNestedPathsOnDockerHub(String options, String step) throws IOException {
+        RensaScript.Outcome outcome = run("container_program=docker; publish docker.io/me " + options);
+
+        assertThat(outcome.output())
+                .contains(step, "Pushed the chart to oci://registry-1.docker.io/me\n")
+                .doesNotContain("group=me/");
+        assertThat(home.resolve("values.yaml"))
+                .content()
+                .contains("registry: \"docker.io/me\"", "repository: rensa-wallet");
+        assertThat(home.resolve("publish/wallet.image")).hasContent("docker.io/me/rensa-wallet@" + digest(2));
+    }
+
+    @Test
+    void shouldRefuseAPathBelowANamespaceOfDockerHub() throws IOException {
+        assertThat(run("publish docker.io/me/chain").output()).startsWith("Docker Hub takes one namespace");
     }
 
     @Test

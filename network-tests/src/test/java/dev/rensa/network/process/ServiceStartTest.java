@@ -88,6 +88,47 @@ class ServiceStartTest {
         assertThat(outcome.output()).isEqualTo("the wallet runs\n");
     }
 
+    @Test
+    void shouldLeaveNoTemporaryFilesOfAKilledNode() throws IOException {
+        var outcome = startNode("""
+                library=$(sed -n 's/^-Djava.io.tmpdir=//p' "$home/arguments")/librocksdbjni.so
+                touch "$library"
+                process_kill node-1
+                [ -e "$library" ] || say "the library is gone"
+                """);
+
+        assertThat(outcome.output()).endsWith("the library is gone\n");
+    }
+
+    @Test
+    void shouldLetPeersWithoutAGroupDialANode() throws IOException {
+        startNode("process_kill node-1");
+
+        assertThat(home.resolve("arguments"))
+                .content()
+                .contains("-Drensa.peer.group=", "-Drensa.peer.admit-ungrouped=true");
+    }
+
+    /** Starts a stand-in that writes down its arguments, and then runs the lines. */
+    private RensaScript.Outcome startNode(String lines) throws IOException {
+        Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
+        Files.writeString(java, """
+                #!/bin/sh
+                printf '%s\\n' "$@" >arguments && mv arguments ..
+                while :; do sleep 0.1; done
+                """);
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return run("""
+                for part in build genesis settings; do . "$root/scripts/$part.sh"; done
+                JAVA_HOME=$home/jdk
+                settings_load
+                home_make_peer_group
+                process_start node-1
+                trap 'process_kill node-1' EXIT
+                until [ -e "$home/arguments" ]; do process_id node-1 >/dev/null; sleep 0.05; done
+                """ + lines);
+    }
+
     private void log(String name, String text) throws IOException {
         Files.writeString(Files.createDirectories(home.resolve("log")).resolve(name + ".log"), text);
     }

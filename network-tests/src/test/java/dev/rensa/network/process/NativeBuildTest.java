@@ -1,0 +1,32 @@
+package dev.rensa.network.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the script asks Maven for, with stand-ins for Maven, GraalVM and the operating system. */
+class NativeBuildTest {
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldIncludeTheLibrariesForMacOsOnlyThere() throws IOException {
+        assertThat(buildOn("Darwin")).contains("-Dquarkus.native.resources.includes=", ".dylib", ".jnilib");
+        assertThat(buildOn("Linux")).contains("-Dnative").doesNotContain("resources.includes");
+    }
+
+    private String buildOn(String system) throws IOException {
+        return ScriptParts.run(home, "console native", """
+                root=$home GRAALVM_HOME=$home
+                mkdir -p "$home/bin" && cp "$0" "$home/bin/native-image"
+                uname() { echo %s; }
+                build_native_artifact() { echo "$home/missing"; }
+                build_maven() { echo "$*"; }
+                native_build node
+                """.formatted(system)).output();
+    }
+}
