@@ -298,7 +298,7 @@ ingress:
   enabled: false
   # -- Ingress class; by default the cluster's
   className: ""
-  # -- Annotations
+  # -- Annotations. Payouts need bodies of 6 MiB and restores up to 4 GiB; the chart permits that for ingress-nginx
   annotations: {}
   # -- TLS Secret for all hosts
   tlsSecret: ""
@@ -315,6 +315,8 @@ httpRoute:
   enabled: false
   # -- Gateways of the routes
   parentRefs: []
+  # -- Longest time for a response. `0s` sets no limit, which event streams and backups need. Leave it empty if the Gateway API is older than 1.2
+  requestTimeout: 0s
   hosts:
     # -- Host of the explorer
     explorer: ""

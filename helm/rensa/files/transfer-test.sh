@@ -16,16 +16,31 @@ fail() { say "FAILED: $*" >&2; exit 1; }
 
 # request METHOD HOST:PORT PATH HEADER BODY: sets status and body. An answer that does not come is status 000.
 request() {
-    local host=${2%:*} port=${2##*:} line=
+    local host=${2%:*} port=${2##*:} line= chunked=no
     status=000 body=
     { exec 3<>"/dev/tcp/$host/$port"; } 2>/dev/null || return 0
-    printf '%s %s HTTP/1.0\r\nHost: %s\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n%s%s\r\n%s' \
+    printf '%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n%s%s\r\n%s' \
         "$1" "$3" "$2" "${#5}" "$4" "${4:+$'\r\n'}" "$5" >&3 || true
     if read -r -t 30 _ status _ <&3; then
-        while read -r -t 30 line <&3 && [ "${line%$'\r'}" != "" ]; do :; done
-        read -r -d '' -t 30 body <&3 || true
+        while read -r -t 30 line <&3 && [ "${line%$'\r'}" != "" ]; do
+            [[ ! $line =~ ^[Tt]ransfer-[Ee]ncoding:\ *chunked ]] || chunked=yes
+        done
+        if [ "$chunked" = yes ]; then
+            read_chunks <&3
+        else
+            read -r -d '' -t 30 body <&3 || true
+        fi
     fi
     exec 3<&- 3>&-
+}
+
+# Service meshes refuse HTTP/1.0, and HTTP/1.1 may send a body in chunks. Their sizes count bytes.
+read_chunks() {
+    local LC_ALL=C size chunk
+    while read -r -t 30 size && [[ $size =~ ^0*([1-9A-Fa-f][0-9A-Fa-f]*) ]]; do
+        IFS= read -r -d '' -n $((16#${BASH_REMATCH[1]})) -t 30 chunk && read -r -t 30 _ || return 0
+        body=$body$chunk
+    done
 }
 
 # field NAME PATTERN: the first value of that name in body.

@@ -208,6 +208,10 @@ livenessProbe:
 {{- define "rensa.strategy" -}}
 {{- if .postgresql.enabled -}}
 type: RollingUpdate
+# These are the defaults. Helm removes only fields that it has set, and Recreate forbids them.
+rollingUpdate:
+  maxSurge: 25%
+  maxUnavailable: 25%
 {{- else -}}
 # Only one process can use the database file.
 type: Recreate

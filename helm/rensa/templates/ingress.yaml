@@ -6,10 +6,11 @@ metadata:
   name: {{ include "rensa.fullname" . }}
   labels:
     {{- include "rensa.labels" (dict "root" $) | nindent 4 }}
-  {{- with .Values.ingress.annotations }}
   annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+    {{- /* ingress-nginx refuses more than 1 MB by default. Without buffering, each service applies its own limits. */}}
+    {{- $annotations := dict "nginx.ingress.kubernetes.io/proxy-body-size" "4g" "nginx.ingress.kubernetes.io/proxy-request-buffering" "off" }}
+    {{- range $key, $value := .Values.ingress.annotations }}{{ $_ := set $annotations $key $value }}{{ end }}
+    {{- toYaml $annotations | nindent 4 }}
 spec:
   {{- with .Values.ingress.className }}
   ingressClassName: {{ . }}
@@ -59,6 +60,10 @@ spec:
     - backendRefs:
         - name: {{ include "rensa.fullname" $ }}-{{ $component }}
           port: {{ index $ports $component }}
+      {{- with dig "requestTimeout" "0s" $.Values.httpRoute }}
+      timeouts:
+        request: {{ . }}
+      {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -81,6 +81,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # RocksDB then unpacks its library under a fixed name, so killed containers do not fill /tmp with copies.
+            - name: ROCKSDB_SHAREDLIB_DIR
+              value: /tmp
             - name: SMALLRYE_CONFIG_LOCATIONS
               value: /etc/rensa/config/application.properties
             - name: JAVA_TOOL_OPTIONS

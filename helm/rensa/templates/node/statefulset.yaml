@@ -61,6 +61,9 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # RocksDB then unpacks its library under a fixed name, so killed containers do not fill /tmp with copies.
+            - name: ROCKSDB_SHAREDLIB_DIR
+              value: /tmp
             {{- with .Values.node.admin.existingSecret }}
             - name: RENSA_ADMIN_KEY
               valueFrom:

@@ -164,6 +164,16 @@ class ChartHabitsTest {
     }
 
     @Test
+    void shouldUnpackRocksDbUnderOneNameHoweverOftenANodeIsKilled() {
+        assertThat(Scenario.DEFAULT
+                        .object("StatefulSet", "rensa-node")
+                        .containers()
+                        .flatMap(it -> elements(it.path("env"))))
+                .map(it -> it.path("name").asText() + "=" + it.path("value").asText())
+                .contains("ROCKSDB_SHAREDLIB_DIR=/tmp");
+    }
+
+    @Test
     void shouldLetWalletAndExplorerFindEveryNodeByName() {
         for (String service : List.of("wallet", "explorer")) {
             assertThat(Scenario.DEFAULT.object("ConfigMap", "rensa-" + service).settings())

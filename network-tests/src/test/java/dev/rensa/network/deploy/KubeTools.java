@@ -59,8 +59,12 @@ final class KubeTools {
         List<String> command = Stream.concat(Stream.of(binary.toString()), Stream.of(arguments))
                 .toList();
         try {
-            Process process =
-                    new ProcessBuilder(command).directory(ROOT.toFile()).start();
+            ProcessBuilder builder = new ProcessBuilder(command).directory(ROOT.toFile());
+            builder.environment()
+                    .put(
+                            "KUBECACHEDIR",
+                            ROOT.resolve("network-tests/target/kube-cache").toString());
+            Process process = builder.start();
             CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> read(process.errorReader()));
             String output = read(process.inputReader(StandardCharsets.UTF_8));
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
