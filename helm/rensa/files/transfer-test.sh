@@ -16,7 +16,7 @@ fail() { say "FAILED: $*" >&2; exit 1; }
 
 # request METHOD HOST:PORT PATH HEADER BODY: sets status and body. An answer that does not come is status 000.
 request() {
-    local host=${2%:*} port=${2##*:} line= chunked=no
+    local host=${2%:*} port=${2##*:} line='' chunked=no
     status=000 body=
     { exec 3<>"/dev/tcp/$host/$port"; } 2>/dev/null || return 0
     printf '%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n%s%s\r\n%s' \

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release on PostgreSQL has all that Helm needs to roll it back to SQLite. */
+@Tag("system")
 class BackToSqliteTest {
 
     private static final String RESOURCES = """
@@ -82,13 +84,12 @@ class BackToSqliteTest {
         });
         server.start();
         try {
-            Path config = Files.writeString(
-                    directory.resolve("config"),
-                    """
+            Path config = Files.writeString(directory.resolve("config"), """
             current-context: test
             contexts: [{name: test, context: {cluster: test}}]
             clusters: [{name: test, cluster: {server: "http://127.0.0.1:%d"}}]
-            """.formatted(server.getAddress().getPort()));
+            """.formatted(
+                            server.getAddress().getPort()));
             return Scenario.PRODUCTION.renderFrom(
                     chartOfTheClaim(),
                     "--is-upgrade",

@@ -11,9 +11,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The defaults of ingress controllers, gateways and service meshes do not cut what the services need. */
+@Tag("system")
 class ProxiesTest {
 
     private static final String BODY_SIZE = "/metadata/annotations/nginx.ingress.kubernetes.io~1proxy-body-size";

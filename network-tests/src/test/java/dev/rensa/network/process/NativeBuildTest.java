@@ -25,7 +25,7 @@ class NativeBuildTest {
                 mkdir -p "$home/bin" && cp "$0" "$home/bin/native-image"
                 uname() { echo %s; }
                 build_native_artifact() { echo "$home/missing"; }
-                build_maven() { echo "$*"; }
+                build_product() { echo "$*"; }
                 native_build node
                 """.formatted(system)).output();
     }

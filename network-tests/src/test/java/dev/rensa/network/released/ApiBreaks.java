@@ -180,18 +180,11 @@ final class ApiBreaks {
                 "has another pattern");
     }
 
+    /** Tools that read JSON round large numbers, so bounds are compared with the precision of a double. */
     private void bound(String where, String bound, JsonNode was, JsonNode is, int outwards) {
-        require(
-                !is.has(bound)
-                        || (was.has(bound)
-                                && outwards
-                                                * is.get(bound)
-                                                        .decimalValue()
-                                                        .compareTo(
-                                                                was.get(bound).decimalValue())
-                                        >= 0),
-                where,
-                "has a narrower " + bound);
+        boolean isAsWide =
+                outwards * (is.path(bound).asDouble() - was.path(bound).asDouble()) >= 0;
+        require(!is.has(bound) || (was.has(bound) && isAsWide), where, "has a narrower " + bound);
     }
 
     /** An alternative is found again by its name or its type. */
