@@ -58,7 +58,8 @@ public record TransferBody(
     /**
      * Signs it for the network whose block 0 has the given hash.
      *
-     * @param auxiliaryRandomness 32 fresh random bytes, as BIP-340 recommends against side channels
+     * @param auxiliaryRandomness 32 bytes. BIP-340 recommends fresh ones against side channels, and is safe with any.
+     *     The same bytes give the same transaction
      */
     public Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
         byte[] unsigned = encode();

@@ -1,17 +1,19 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.wallet.transfer.TransferFeed;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A position in the event log, written as {@code EPOCH-SEQUENCE}. A restored wallet reuses sequence numbers, so it gets
- * a new epoch.
+ * A position in the event log, written as {@code STAMP-SEQUENCE}. A database that went back uses sequence numbers again.
+ * The stamp tells the events apart: it is the sum of the event's time and the log's epoch.
  *
- * @param epoch null where only the number is given
+ * @param stamp null where only the number is given
  * @param sequence the last number that was seen
  */
-record EventPosition(@Nullable Long epoch, long sequence) {
+record EventPosition(@Nullable Long stamp, long sequence) {
 
     private static final EventPosition NOWHERE = new EventPosition(null, -1);
 
@@ -23,22 +25,25 @@ record EventPosition(@Nullable Long epoch, long sequence) {
         if (!parts.matches()) {
             return NOWHERE;
         }
-        String epoch = parts.group(1);
-        return new EventPosition(epoch == null ? null : Long.parseLong(epoch), Long.parseLong(parts.group(2)));
+        String stamp = parts.group(1);
+        return new EventPosition(stamp == null ? null : Long.parseLong(stamp), Long.parseLong(parts.group(2)));
     }
 
-    /** Whether the current log contains this position. */
-    boolean isWithin(EventPosition now) {
-        return sequence >= 0 && sequence <= now.sequence && (epoch == null || epoch.equals(now.epoch));
+    /** The position of an event in a log. */
+    static EventPosition in(TransferFeed feed, long sequence) {
+        return new EventPosition(feed.epoch() + feed.timeOf(sequence), sequence);
     }
 
-    /** Returns another position in the same log. */
-    EventPosition at(long other) {
-        return new EventPosition(epoch, other);
+    /** This position with its full stamp, if the log contains it. Clients may keep ids whose stamp is only the epoch. */
+    Optional<EventPosition> within(TransferFeed feed) {
+        if (sequence < 0 || sequence > feed.last()) {
+            return Optional.empty();
+        }
+        return Optional.of(in(feed, sequence)).filter(full -> stamp == null || equals(full) || stamp == feed.epoch());
     }
 
     @Override
     public String toString() {
-        return epoch + "-" + sequence;
+        return stamp + "-" + sequence;
     }
 }

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.wallet.transfer.Divergence;
+import dev.rensa.wallet.transfer.DivergenceNotice;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +18,8 @@ final class EventViews {
     @Schema(maxProperties = 0)
     record GapView() {}
 
-    /** An event of either kind. {@code type} names the kind and the new state. */
-    sealed interface Told permits StepView, ReceivedStepView {
+    /** An event of any kind. {@code type} names the kind and the new state. */
+    sealed interface Told permits StepView, ReceivedStepView, DivergenceView {
         String type();
 
         long atMillis();
@@ -87,4 +89,36 @@ final class EventViews {
             String actor,
             String cause)
             implements Told {}
+
+    /**
+     * A disagreement between the chain and the wallet's database.
+     *
+     * @param sequence its sequence number
+     * @param type {@code chain.ahead}: the chain has transactions of this wallet's accounts that the database does not
+     *     know; {@code chain.behind}: the chain lost final blocks
+     * @param height of the first block with unknown transactions, or of the highest lost block
+     * @param detail sentences for the operator
+     */
+    record DivergenceView(
+            long sequence,
+            @Schema(examples = "chain.ahead") String type,
+            String network,
+            long height,
+            String block,
+            String detail,
+            long atMillis)
+            implements Told {
+
+        static DivergenceView of(DivergenceNotice notice) {
+            Divergence divergence = notice.divergence();
+            return new DivergenceView(
+                    notice.sequence(),
+                    notice.type().code(),
+                    divergence.network().toHex(),
+                    divergence.block().height(),
+                    divergence.block().hash().toHex(),
+                    divergence.detail(),
+                    notice.atMillis());
+        }
+    }
 }

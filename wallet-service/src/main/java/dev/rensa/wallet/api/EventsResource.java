@@ -1,7 +1,10 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferNotice;
@@ -35,6 +38,7 @@ public class EventsResource {
 
     private static final String TRANSFER = "transfer";
     private static final String RECEIVED = "received";
+    private static final String CHAIN = "chain";
     private static final String GAP = "gap";
 
     private final TransferStreams streams;
@@ -56,14 +60,15 @@ public class EventsResource {
             summary = "Streams all changes of transfers and received payments as server-sent events",
             description = "An event `transfer` is an entry of a transfer's audit log. An event `received` is a "
                     + "change of a received payment. The id of an event ends with its `sequence`. `types` "
-                    + "filters events: `transfer`, `received`, or a single type such as `received.final`. To "
+                    + "filters events: `transfer`, `received`, or a single type such as `received.final`. An "
+                    + "event `chain` is a disagreement between chain and database, and is sent only if `types` names it. To "
                     + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
-                    + " is the beginning. An event `gap` means that the id is unknown or that a backup was "
-                    + "restored, and that the stream starts from now. Comments keep an idle stream open and "
+                    + " is the beginning. An event `gap` means that the id is unknown or that the database went "
+                    + "back, and that the stream starts from now. Comments keep an idle stream open and "
                     + "carry the current id. The stream ends when its key is revoked or its token expires.")
     @APIResponse(
             responseCode = "200",
-            description = "Events `transfer`, `received` and `gap`",
+            description = "Events `transfer`, `received`, `chain` and `gap`",
             content =
                     @Content(
                             mediaType = MediaType.SERVER_SENT_EVENTS,
@@ -72,6 +77,7 @@ public class EventsResource {
                                             anyOf = {
                                                 EventViews.StepView.class,
                                                 EventViews.ReceivedStepView.class,
+                                                EventViews.DivergenceView.class,
                                                 EventViews.GapView.class
                                             })))
     @APIResponse(responseCode = "503", description = "too-many-listeners")
@@ -100,7 +106,7 @@ public class EventsResource {
         for (String name : text.split(",", -1)) {
             Set<NoticeType> named = NoticeType.named(name.strip());
             if (named.isEmpty()) {
-                throw ApiProblem.malformed("`types` must contain only `transfer`, `received`, or these names: "
+                throw ApiProblem.malformed("`types` must contain only `transfer`, `received`, `chain`, or these names: "
                         + String.join(
                                 ", ",
                                 Arrays.stream(NoticeType.values())
@@ -119,9 +125,17 @@ public class EventsResource {
         }
         return line.notice() == null
                 ? event.comment("events follow").build()
-                : event.name(line.notice() instanceof TransferNotice ? TRANSFER : RECEIVED)
+                : event.name(name(line.notice()))
                         .mediaType(MediaType.APPLICATION_JSON_TYPE)
                         .data(EventViews.Told.class, presenter.step(line.notice()))
                         .build();
+    }
+
+    private static String name(Notice notice) {
+        return switch (notice) {
+            case TransferNotice _ -> TRANSFER;
+            case ReceivedNotice _ -> RECEIVED;
+            case DivergenceNotice _ -> CHAIN;
+        };
     }
 }

@@ -12,6 +12,7 @@ import dev.rensa.wallet.node.NodeHealth;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.Transfer;
@@ -168,6 +169,7 @@ public final class Presenter {
         return switch (notice) {
             case TransferNotice transfer -> step(transfer);
             case ReceivedNotice received -> step(received);
+            case DivergenceNotice divergence -> EventViews.DivergenceView.of(divergence);
         };
     }
 

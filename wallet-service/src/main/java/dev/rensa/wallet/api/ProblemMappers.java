@@ -51,7 +51,9 @@ class ProblemMappers {
     @ServerExceptionMapper
     Response refused(TransferRefusedException e) {
         int status = switch (e.code()) {
-            case TransferRefusedException.TOO_MANY_OPEN, TransferRefusedException.HELD_ELSEWHERE -> 503;
+            case TransferRefusedException.TOO_MANY_OPEN,
+                    TransferRefusedException.HELD_ELSEWHERE,
+                    TransferRefusedException.BUSY -> 503;
             case TransferRefusedException.NOT_CHANGEABLE, TransferRefusedException.NOT_APPROVED -> 409;
             default -> 422;
         };

@@ -24,6 +24,7 @@ public class StatusResource {
 
     private final Nodes nodes;
     private final TransferWriter writer;
+    private final Tracker tracker;
     private final Faucet faucet;
     private final Presenter presenter;
     private final Tracker.Settings settings;
@@ -34,6 +35,7 @@ public class StatusResource {
     public StatusResource(
             Nodes nodes,
             TransferWriter writer,
+            Tracker tracker,
             Faucet faucet,
             Presenter presenter,
             Tracker.Settings settings,
@@ -42,6 +44,7 @@ public class StatusResource {
             Clock clock) {
         this.nodes = nodes;
         this.writer = writer;
+        this.tracker = tracker;
         this.faucet = faucet;
         this.presenter = presenter;
         this.settings = settings;
@@ -70,6 +73,7 @@ public class StatusResource {
                         .orElse(null),
                 ring.isOpen() ? "loopback" : "keys",
                 caller.actor(),
-                clock.millis());
+                clock.millis(),
+                Views.ReconciliationView.of(tracker.reconciliation()));
     }
 }

@@ -10,7 +10,7 @@ import io.smallrye.mutiny.subscription.MultiEmitter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -55,8 +55,8 @@ public final class TransferStreams implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition news = lock.newCondition();
 
-    /** The log position at the last poll. Guarded by {@link #lock}. */
-    private @Nullable EventPosition latest;
+    /** The end of the log at the last poll. Guarded by {@link #lock}. */
+    private @Nullable End latest;
 
     private volatile boolean stopping;
     private final WorkLoop watcher;
@@ -159,11 +159,11 @@ public final class TransferStreams implements AutoCloseable {
 
     private void serve(Listener listener, @Nullable EventPosition after) {
         try {
-            EventPosition now = now();
-            tell(now);
-            boolean gap = after != null && !after.isWithin(now);
-            EventPosition from = after == null || gap ? now : now.at(after.sequence());
-            if (listener.tell(new Line(from, null, gap))) {
+            End end = end();
+            tell(end);
+            Optional<EventPosition> resumed = Optional.ofNullable(after).flatMap(place -> place.within(feed));
+            EventPosition from = resumed.orElseGet(() -> EventPosition.in(feed, end.sequence()));
+            if (listener.tell(new Line(from, null, after != null && resumed.isEmpty()))) {
                 follow(listener, from);
             }
         } catch (InterruptedException e) {
@@ -176,27 +176,21 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    /** Returns the log position. A restore replaces the log, so both numbers must come from the same log. */
-    private EventPosition now() {
-        EventPosition place;
-        do {
-            place = new EventPosition(feed.epoch(), feed.last());
-        } while (!isOfThisLog(place));
-        return place;
-    }
+    private record End(long epoch, long sequence) {}
 
-    private boolean isOfThisLog(EventPosition place) {
-        return Objects.equals(place.epoch(), feed.epoch());
+    private End end() {
+        return new End(feed.epoch(), feed.last());
     }
 
     private void follow(Listener listener, EventPosition from) throws InterruptedException {
         EventPosition place = from;
         long sentNanos = System.nanoTime();
         while (!stopping && !listener.emitter().isCancelled() && listener.who().holds()) {
-            TransferFeed.Page page = read(place.sequence(), listener.filter());
-            if (!isOfThisLog(place)) {
-                // A backup was restored. The page may come from either log, and the number belongs to the old one.
-                place = now();
+            Reading reading = read(place, listener.filter());
+            TransferFeed.Page page = reading.page();
+            if (!reading.continues()) {
+                // The database went back. The page may come from either log, and the number belongs to the old one.
+                place = EventPosition.in(feed, feed.last());
                 if (!listener.tell(new Line(place, null, true))) {
                     return;
                 }
@@ -204,15 +198,16 @@ public final class TransferStreams implements AutoCloseable {
                 continue;
             }
             for (Notice notice : page.notices()) {
-                if (!listener.tell(new Line(place.at(notice.sequence()), notice, false))) {
+                EventPosition at = new EventPosition(reading.epoch() + notice.atMillis(), notice.sequence());
+                if (!listener.tell(new Line(at, notice, false))) {
                     return;
                 }
                 sentNanos = System.nanoTime();
             }
             boolean isCaughtUp = page.upTo() == place.sequence();
-            place = place.at(page.upTo());
+            place = reading.end();
             if (isCaughtUp) {
-                awaitBeyond(place);
+                awaitBeyond(new End(reading.epoch(), place.sequence()));
             }
             if (System.nanoTime() - sentNanos >= TimeUnit.MILLISECONDS.toNanos(heartbeatMillis)) {
                 if (!listener.tell(new Line(place, null, false))) {
@@ -223,17 +218,32 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private TransferFeed.Page read(long position, TransferFeed.Filter filter) throws InterruptedException {
+    /**
+     * A page of the log.
+     *
+     * @param continues whether the log still had the listener's position after the page was read
+     */
+    private record Reading(TransferFeed.Page page, long epoch, EventPosition end, boolean continues) {}
+
+    private Reading read(EventPosition place, TransferFeed.Filter filter) throws InterruptedException {
         reads.acquire();
         try {
-            return feed.after(position, filter, PAGE);
+            TransferFeed.Page page = feed.after(place.sequence(), filter, PAGE);
+            long endMillis = feed.timeOf(page.upTo());
+            long startMillis = page.upTo() == place.sequence() ? endMillis : feed.timeOf(place.sequence());
+            long epoch = feed.epoch();
+            return new Reading(
+                    page,
+                    epoch,
+                    new EventPosition(epoch + endMillis, page.upTo()),
+                    place.equals(new EventPosition(epoch + startMillis, place.sequence())));
         } finally {
             reads.release();
         }
     }
 
     /** Waits for a new event, for at most one heartbeat interval. */
-    private void awaitBeyond(EventPosition place) throws InterruptedException {
+    private void awaitBeyond(End place) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(heartbeatMillis);
         lock.lockInterruptibly();
         try {
@@ -245,23 +255,22 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private static boolean isBeyond(@Nullable EventPosition latest, EventPosition place) {
-        return latest != null
-                && (latest.sequence() > place.sequence() || !Objects.equals(latest.epoch(), place.epoch()));
+    private static boolean isBeyond(@Nullable End latest, End place) {
+        return latest != null && (latest.sequence() > place.sequence() || latest.epoch() != place.epoch());
     }
 
     private void watch() throws InterruptedException {
         Thread.sleep(LOOK_MILLIS);
         try {
             if (listenerCount() > 0) {
-                tell(new EventPosition(feed.epoch(), feed.last()));
+                tell(end());
             }
         } catch (StoreException e) {
             LOG.log(System.Logger.Level.DEBUG, "the log of transfers could not be read", e);
         }
     }
 
-    private void tell(EventPosition now) {
+    private void tell(End now) {
         lock.lock();
         try {
             if (!now.equals(latest)) {

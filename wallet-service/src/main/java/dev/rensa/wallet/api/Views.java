@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Reconciliation;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +173,7 @@ final class Views {
      * @param followedHeight height up to which the wallet has read the chain, absent before its first poll
      * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
      * @param caller the client, as approvals and the audit log name it
+     * @param reconciliation how far the wallet and the chain agree
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record StatusView(
@@ -183,7 +186,28 @@ final class Views {
             @Nullable String faucetAddress,
             String access,
             String caller,
-            long timeMillis) {}
+            long timeMillis,
+            @Nullable ReconciliationView reconciliation) {}
+
+    /**
+     * How far the wallet and the chain agree.
+     *
+     * @param heldTransfers transfers of this replica that wait because an unknown transaction may pay them
+     * @param missingBlocks blocks that the wallet has read and the best node lacks
+     * @param lastDivergence the latest event {@code chain}, absent if there never was one
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record ReconciliationView(
+            int heldTransfers, long missingBlocks, EventViews.@Nullable DivergenceView lastDivergence) {
+
+        static ReconciliationView of(Reconciliation state) {
+            DivergenceNotice last = state.last();
+            return new ReconciliationView(
+                    state.heldTransfers(),
+                    state.missingBlocks(),
+                    last == null ? null : EventViews.DivergenceView.of(last));
+        }
+    }
 
     /** The network that the nodes belong to. */
     record NetworkView(

@@ -93,6 +93,9 @@ public class WalletResource {
                         (wallet.watchOnly() ? "watching wallet " : "wallet ") + wallet.id(),
                         () -> {
                             write.run();
+                            if (request.mnemonic() != null) {
+                                received.requestAccountSearch(wallet.id());
+                            }
                             if (hasPast) {
                                 nodes.network()
                                         .map(Network::hash)

@@ -18,7 +18,8 @@ final class WebhookViews {
      *
      * @param label display name, 1 to 100 characters
      * @param url http or https, at most 2,000 characters, of a host that the operator allows
-     * @param types event types to send, such as {@code received.final} or {@code received}; all if omitted
+     * @param types event types to send, such as {@code received.final} or {@code received}; if omitted, all about
+     *     transfers and received payments
      * @param walletId sends only the events of this wallet
      */
     record NewWebhook(

@@ -2,7 +2,9 @@ package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.OutcomeCounts;
+import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.transfer.TransferWriter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -47,5 +49,31 @@ class Metrics {
                     .description("Known nodes, by state")
                     .register(registry);
         }
+    }
+
+    void registerReconciliation(@Observes StartupEvent event, MeterRegistry registry, Tracker tracker) {
+        Gauge.builder(
+                        "rensa.wallet.transfers.held",
+                        tracker,
+                        each -> each.reconciliation().heldTransfers())
+                .baseUnit("transfers")
+                .description("Transfers that wait because an unknown transaction may pay them")
+                .register(registry);
+        Gauge.builder(
+                        "rensa.wallet.chain.missing",
+                        tracker,
+                        each -> each.reconciliation().missingBlocks())
+                .baseUnit("blocks")
+                .description("Blocks that the wallet has read and the best node lacks")
+                .register(registry);
+        Gauge.builder("rensa.wallet.chain.diverged", tracker, Metrics::divergedAtSeconds)
+                .baseUnit("seconds")
+                .description("Time of the last disagreement between chain and database, since 1970; 0 for never")
+                .register(registry);
+    }
+
+    private static double divergedAtSeconds(Tracker tracker) {
+        DivergenceNotice last = tracker.reconciliation().last();
+        return last == null ? 0 : last.atMillis() / 1000.0;
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.NodeFinder;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.AccountSearch;
 import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.webhook.Dispatcher;
 import io.quarkus.runtime.StartupEvent;
@@ -18,14 +19,23 @@ class ScheduledJobs {
     private final NodeFinder finder;
     private final Nodes nodes;
     private final Tracker tracker;
+    private final AccountSearch accountSearch;
     private final KeyRing ring;
     private final Vault vault;
     private final Dispatcher dispatcher;
 
-    ScheduledJobs(NodeFinder finder, Nodes nodes, Tracker tracker, KeyRing ring, Vault vault, Dispatcher dispatcher) {
+    ScheduledJobs(
+            NodeFinder finder,
+            Nodes nodes,
+            Tracker tracker,
+            AccountSearch accountSearch,
+            KeyRing ring,
+            Vault vault,
+            Dispatcher dispatcher) {
         this.finder = finder;
         this.nodes = nodes;
         this.tracker = tracker;
+        this.accountSearch = accountSearch;
         this.ring = ring;
         this.vault = vault;
         this.dispatcher = dispatcher;
@@ -64,6 +74,12 @@ class ScheduledJobs {
     @Scheduled(every = "${rensa.wallet.track-interval:1s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void track() {
         tracker.round();
+    }
+
+    /** Runs separately from tracking, which must not wait for a thousand requests to a node. */
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void searchAccounts() {
+        accountSearch.round();
     }
 
     /** Delivers events to webhooks. */

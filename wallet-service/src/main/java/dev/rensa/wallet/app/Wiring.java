@@ -23,9 +23,11 @@ import dev.rensa.wallet.store.JdbcContactStore;
 import dev.rensa.wallet.store.JdbcLaneStore;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.store.JdbcReconciliationStore;
 import dev.rensa.wallet.store.JdbcTransferStore;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.transfer.AccountSearch;
 import dev.rensa.wallet.transfer.Engine;
 import dev.rensa.wallet.transfer.LaneStore;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -212,6 +214,7 @@ class Wiring {
     @Produces
     @Singleton
     Engine engine(
+            Database database,
             TransferStore store,
             ReceivedStore received,
             PayoutStore payouts,
@@ -219,7 +222,17 @@ class Wiring {
             Wallets wallets,
             Nodes nodes,
             Tracker.Settings settings) {
-        return new Engine(store, received, payouts, lanes, wallets, nodes, settings, random, clock);
+        return new Engine(
+                store,
+                new JdbcReconciliationStore(database),
+                received,
+                payouts,
+                lanes,
+                wallets,
+                nodes,
+                settings,
+                random,
+                clock);
     }
 
     void close(@Disposes Engine engine) {
@@ -242,6 +255,12 @@ class Wiring {
     @Singleton
     Backups backups(Database database, Vault vault, TransferWriter writer) {
         return new Backups(new JdbcArchive(database, writer::replica), vault, random, clock);
+    }
+
+    @Produces
+    @Singleton
+    AccountSearch accountSearch(Wallets wallets, ReceivedStore received, Nodes nodes) {
+        return new AccountSearch(wallets, received, nodes);
     }
 
     @Produces

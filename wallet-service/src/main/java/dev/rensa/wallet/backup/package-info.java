@@ -5,13 +5,13 @@
 /// the vault that imports them. The import is one transaction, which commits after the last authenticated chunk
 /// of the file.
 ///
-/// **Transfers that were unsigned in the backup are held.** The original wallet may have paid them since, and
-/// no nonce connects the two payments. They wait until the chain shows the payment or can no longer contain it,
-/// or until a person decides. Signed transfers continue, because their bytes cannot change. Open approvals
-/// cannot be searched for on the chain, so a person must confirm that they were not paid.
+/// **Transfers that were unsigned in the backup are held.** The original wallet may have paid them since, or
+/// may still run. They wait until the chain shows the payment or can no longer contain it, or until a person
+/// decides. Signed transfers continue, because their bytes cannot change. For an open approval a person must confirm
+/// that it was not paid, because the original wallet may be of a version whose signatures cannot be recognised.
 ///
-/// **Event ids contain an epoch.** A restored wallet assigns numbers again that its former instance used. The
-/// epoch lets clients notice the gap.
+/// **A restore starts a new epoch of event ids.** A restored wallet assigns numbers again that its former instance
+/// used. The epoch lets clients notice the gap.
 @NullMarked
 package dev.rensa.wallet.backup;
 

@@ -200,6 +200,24 @@ public final class Wallets {
         }
     }
 
+    /** All accounts that a wallet with a secret can have, in the order of their indexes. */
+    public List<Account> possibleAccounts(WalletId id) {
+        try (WalletSecret secret = secret(id)) {
+            List<Account> accounts = new ArrayList<>();
+            for (PublicKey key : AccountKeys.publicKeys(secret, Wallet.MAX_ACCOUNTS)) {
+                accounts.add(new Account(id, accounts.size(), key, clock.millis(), null));
+            }
+            return accounts;
+        }
+    }
+
+    /** Adds the first of the {@link #possibleAccounts} of a wallet, as far as it lacks them. */
+    public synchronized void addAll(List<Account> first) {
+        int present =
+                store.find(first.getFirst().wallet()).orElseThrow().accounts().size();
+        first.stream().skip(present).forEach(store::addAccount);
+    }
+
     /**
      * The key that signs for an account: a copy, which the caller closes after the signature.
      *

@@ -93,7 +93,10 @@ public final class HttpNode implements Node {
         transactions.forEach(transaction -> transaction.write(packed));
         try {
             return calls.await(() -> api.submitPacked(packed.toBytes()));
-        } catch (NodeRefusalException | NodeTroubleException e) {
+        } catch (NodeRefusalException e) {
+            throw new SubmissionRefusedException(
+                    e.problem().code(), "the node at " + url + " refuses transactions: " + e.getMessage());
+        } catch (NodeTroubleException e) {
             throw unavailable(e);
         }
     }

@@ -50,6 +50,15 @@ public interface ReceivedStore {
     /** Starts or restarts the search on every known network. */
     void requestSearches();
 
+    /** Notes that the chain must be asked which accounts of an imported wallet were used. */
+    void requestAccountSearch(WalletId wallet);
+
+    /** The wallets for which that has not been done yet. */
+    List<WalletId> unsearchedWallets();
+
+    /** Notes that all used accounts of a wallet were added. */
+    void endAccountSearch(WalletId wallet);
+
     /** Whether there is any account that could have received something. */
     boolean hasAccounts();
 

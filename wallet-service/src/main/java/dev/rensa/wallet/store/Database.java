@@ -32,6 +32,7 @@ public final class Database {
 
     private final Dialect dialect;
     private final NamedSql named = new NamedSql();
+    private final Fence fence = new Fence(this);
 
     /** The connection of this thread's current transaction. */
     private final ScopedValue<Connection> present = ScopedValue.newInstance();
@@ -61,6 +62,11 @@ public final class Database {
 
     Dialect dialect() {
         return dialect;
+    }
+
+    /** Guards the writes of replicas. */
+    Fence fence() {
+        return fence;
     }
 
     /** Whether other processes may write to it, too. */

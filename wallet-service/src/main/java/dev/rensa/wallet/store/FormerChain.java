@@ -29,6 +29,7 @@ final class FormerChain {
                     + " AND state IN ('final', 'failed', 'replaced', 'expired')",
             "UPDATE received_payment SET chain = chain - 1 WHERE network = ?",
             "UPDATE payout SET chain = chain - 1 WHERE network = ?",
+            "DELETE FROM unknown_transaction WHERE network = ?",
             "UPDATE transfer SET former_key = idempotency_key, idempotency_key = NULL"
                     + " WHERE network = ? AND idempotency_key IS NOT NULL AND NOT " + MAY_BE_MINED,
             "UPDATE approval SET idempotency_key = NULL WHERE network = ? AND idempotency_key IS NOT NULL"
@@ -57,7 +58,8 @@ final class FormerChain {
     static void rejoin(Connection connection, BlockHash network, List<FollowedBlock> connected) throws SQLException {
         String returned = "network = ? AND chain < 0 AND state = 'final' AND block IN ("
                 + String.join(", ", Collections.nCopies(connected.size(), "?")) + ")";
-        if (!exists(connection, "SELECT 1 FROM transfer WHERE " + returned + " LIMIT 1", network, connected)) {
+        if (connected.isEmpty()
+                || !exists(connection, "SELECT 1 FROM transfer WHERE " + returned + " LIMIT 1", network, connected)) {
             return;
         }
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"

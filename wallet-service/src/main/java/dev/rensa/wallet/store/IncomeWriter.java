@@ -42,7 +42,7 @@ final class IncomeWriter {
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
         orphan(forkHeight, connected);
         mine();
-        settle(connected.getLast().height());
+        settle(connected.isEmpty() ? forkHeight : connected.getLast().height());
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
@@ -68,10 +68,10 @@ final class IncomeWriter {
     }
 
     private void orphan(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        String others = String.join(", ", Collections.nCopies(connected.size(), "?"));
+        String others = " AND block <> ?".repeat(connected.size());
         step(
                 ReceivedState.ORPHANED,
-                "network = ? AND height > ? AND state <> 'orphaned' AND block NOT IN (" + others + ")",
+                "network = ? AND height > ? AND state <> 'orphaned'" + others,
                 (statement, first) -> {
                     statement.setString(first, network.toHex());
                     statement.setLong(first + 1, forkHeight);

@@ -46,9 +46,14 @@ public final class JdbcArchive implements Archive {
             "network",
             "followed_block",
             "webhook",
-            "webhook_delivery");
+            "webhook_delivery",
+            "unknown_transaction",
+            "divergence");
 
-    /** The first version of the tables whose backups fit: later ones only added columns, which all have a default. */
+    /** Older backups end with this table. */
+    private static final String LAST_REQUIRED = "webhook_delivery";
+
+    /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
     /** Tables that are local to one database. */
@@ -266,7 +271,7 @@ public final class JdbcArchive implements Archive {
 
         private void end() throws IOException {
             flush();
-            if (tables != TABLES.size()) {
+            if (tables != TABLES.size() && !table.equals(LAST_REQUIRED)) {
                 throw unfitting();
             }
         }

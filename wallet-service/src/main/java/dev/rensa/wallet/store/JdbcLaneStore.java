@@ -27,13 +27,6 @@ public final class JdbcLaneStore implements LaneStore {
         this.database = database;
     }
 
-    /** Renews the lease within a write, or aborts the write. */
-    static void fence(Connection connection, Dialect dialect, ReplicaId replica) throws SQLException {
-        if (!renew(connection, dialect, replica)) {
-            throw new LostLeaseException(replica);
-        }
-    }
-
     @Override
     public boolean isShared() {
         return database.dialect().isShared();
@@ -62,6 +55,7 @@ public final class JdbcLaneStore implements LaneStore {
 
     @Override
     public void leave(ReplicaId replica) {
+        database.fence().forget(replica);
         database.write("a replica", connection -> {
             try (PreparedStatement delete = connection.prepareStatement("DELETE FROM replica WHERE id = ?")) {
                 delete.setString(1, replica.value());
@@ -72,7 +66,11 @@ public final class JdbcLaneStore implements LaneStore {
 
     @Override
     public boolean renew(ReplicaId replica) {
-        return database.write("a lease", connection -> renew(connection, database.dialect(), replica));
+        try {
+            return database.fence().write(replica, "a lease", connection -> true);
+        } catch (LostLeaseException e) {
+            return false;
+        }
     }
 
     @Override
@@ -82,8 +80,7 @@ public final class JdbcLaneStore implements LaneStore {
 
     @Override
     public void adopt(BlockHash network, ReplicaId replica) {
-        database.write("lanes", connection -> {
-            fence(connection, database.dialect(), replica);
+        database.fence().write(replica, "lanes", connection -> {
             try (PreparedStatement insert = connection.prepareStatement("INSERT INTO lane (network, sender, holder)"
                     + " SELECT DISTINCT network, sender, CAST(? AS VARCHAR(36)) FROM transfer"
                     + " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
@@ -99,8 +96,7 @@ public final class JdbcLaneStore implements LaneStore {
 
     @Override
     public Set<PublicKey> claim(BlockHash network, ReplicaId replica, Collection<PublicKey> senders) {
-        return database.write("lanes", connection -> {
-            fence(connection, database.dialect(), replica);
+        return database.fence().write(replica, "lanes", connection -> {
             Set<PublicKey> claimed = new HashSet<>();
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO lane (network, sender, holder) VALUES (?, ?, ?)"
@@ -152,14 +148,6 @@ public final class JdbcLaneStore implements LaneStore {
         try (PreparedStatement delete = connection.prepareStatement(
                 "DELETE FROM replica WHERE expires_at < " + database.dialect().nowMillis())) {
             return delete.executeUpdate();
-        }
-    }
-
-    private static boolean renew(Connection connection, Dialect dialect, ReplicaId replica) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE replica SET expires_at = lease_millis + " + dialect.nowMillis() + " WHERE id = ?")) {
-            update.setString(1, replica.value());
-            return update.executeUpdate() == 1;
         }
     }
 }

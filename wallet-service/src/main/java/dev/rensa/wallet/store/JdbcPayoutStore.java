@@ -36,8 +36,7 @@ public final class JdbcPayoutStore implements PayoutStore {
 
     @Override
     public void insert(ReplicaId replica, Payout payout, List<Transition> requested) {
-        database.write("a payout", connection -> {
-            JdbcLaneStore.fence(connection, database.dialect(), replica);
+        database.fence().write(replica, "a payout", connection -> {
             insert(connection, payout);
             transfers.record(connection, requested);
             insertLines(connection, payout, requested);

@@ -105,6 +105,31 @@ public final class JdbcReceivedStore implements ReceivedStore {
     }
 
     @Override
+    public void requestAccountSearch(WalletId wallet) {
+        setUnsearched(wallet, 1);
+    }
+
+    @Override
+    public List<WalletId> unsearchedWallets() {
+        return database.query(
+                "SELECT id FROM wallet WHERE unsearched = 1", statement -> {}, row -> new WalletId(row.getString(1)));
+    }
+
+    @Override
+    public void endAccountSearch(WalletId wallet) {
+        setUnsearched(wallet, 0);
+    }
+
+    private void setUnsearched(WalletId wallet, int unsearched) {
+        database.change(
+                "a search",
+                sql -> sql.createUpdate("UPDATE wallet SET unsearched = :unsearched WHERE id = :id")
+                        .bind("unsearched", unsearched)
+                        .bind("id", wallet.value())
+                        .execute());
+    }
+
+    @Override
     public boolean hasAccounts() {
         return database.queryOne("SELECT 1 FROM account LIMIT 1", statement -> {}, row -> 1)
                 .isPresent();

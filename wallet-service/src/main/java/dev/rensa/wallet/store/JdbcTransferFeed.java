@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Query;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReceivedNotice;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,17 +33,26 @@ import java.util.stream.Stream;
  */
 public final class JdbcTransferFeed implements TransferFeed {
 
+    /** Whether an event was written by a version whose webhook ids contain the time. */
+    private static final String IS_TIMED =
+            "seq <= (SELECT last_timed FROM event_counter WHERE event_counter.id = 1) AS is_timed";
+
     private static final String SELECT =
             "SELECT seq, transfer_id, transfer_event.version, at, transfer_event.state, actor, cause, network,"
                     + " wallet_id, account_index, sender, kind, " + TransferRows.ORDER_COLUMNS
-                    + ", COALESCE(idempotency_key, former_key) AS named"
+                    + ", COALESCE(idempotency_key, former_key) AS named, " + IS_TIMED
+                    + ", (SELECT COUNT(*) FROM transfer_event AS earlier WHERE earlier.transfer_id = transfer_event.transfer_id"
+                    + " AND earlier.version < transfer_event.version AND earlier.state = transfer_event.state) AS repeats"
                     + " FROM transfer_event JOIN transfer ON transfer.id = transfer_id";
 
     /** The immutable fields of the payment, and its state at the time of the event. */
     private static final String SELECT_RECEIVED = "SELECT seq, at, received_event.network, "
             + ReceivedRows.PAYMENT_COLUMNS + ", received_event.height, received_event.position,"
             + " received_event.block, received_event.block_at, received_event.state, received_event.version,"
-            + " received_payment.chain"
+            + " received_payment.chain, " + IS_TIMED
+            + ", (SELECT COUNT(*) FROM received_event AS earlier WHERE earlier.network = received_event.network"
+            + " AND earlier.payment_id = received_event.payment_id AND earlier.state = 'orphaned'"
+            + " AND earlier.seq < received_event.seq) AS repeats"
             + " FROM received_event JOIN received_payment ON received_payment.network = received_event.network"
             + " AND received_payment.id = payment_id";
 
@@ -81,14 +92,30 @@ public final class JdbcTransferFeed implements TransferFeed {
     }
 
     @Override
+    public long timeOf(long sequence) {
+        return database.queryOne(
+                        "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
+                                + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
+                        statement -> {
+                            statement.setLong(1, sequence);
+                            statement.setLong(2, sequence);
+                            statement.setLong(3, sequence);
+                        },
+                        row -> row.getLong(1))
+                .orElse(0L);
+    }
+
+    @Override
     public Page after(long sequence, Filter filter, int limit) {
         long upTo = Math.min(last(), sequence + MAX_SPAN);
         if (upTo <= sequence) {
             return new Page(List.of(), sequence);
         }
-        List<Notice> notices = Stream.<Notice>concat(
-                        transfers(sequence, upTo, filter, limit).stream(),
-                        received(sequence, upTo, filter, limit).stream())
+        List<Notice> notices = Stream.<List<? extends Notice>>of(
+                        transfers(sequence, upTo, filter, limit),
+                        received(sequence, upTo, filter, limit),
+                        divergences(sequence, upTo, filter, limit))
+                .<Notice>flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Notice::sequence))
                 .limit(limit)
                 .toList();
@@ -123,7 +150,36 @@ public final class JdbcTransferFeed implements TransferFeed {
                 upTo,
                 wanted,
                 limit,
-                row -> new ReceivedNotice(row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row)));
+                row -> new ReceivedNotice(
+                        row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row), name(row, "id")));
+    }
+
+    /** Only a filter that names their types gets them, so that clients get no kind of event that they do not know. */
+    private List<DivergenceNotice> divergences(long above, long upTo, Filter filter, int limit) {
+        if (filter.types().isEmpty() || filter.transfer() != null) {
+            return List.of();
+        }
+        Wanted wanted = new Wanted();
+        Set<NoticeType> all = NoticeType.named("chain");
+        wanted.among("type", filter, type -> Optional.of(type).filter(all::contains), NoticeType::code);
+        return query(
+                JdbcReconciliationStore.SELECT_DIVERGENCE,
+                above,
+                upTo,
+                wanted,
+                limit,
+                JdbcReconciliationStore::readDivergence);
+    }
+
+    /**
+     * The id of an event: its subject, the new state, and how often the subject was undone or in that state before. None
+     * of these depends on when the wallet noticed it.
+     */
+    private static String name(ResultSet row, String subject) throws SQLException {
+        return row.getString(subject) + "-"
+                + (row.getBoolean("is_timed")
+                        ? row.getInt("version") + "-" + row.getLong("at")
+                        : row.getString("state") + "-" + row.getLong("repeats"));
     }
 
     private <T> List<T> query(String select, long above, long upTo, Wanted wanted, int limit, Query.Row<T> row) {
@@ -190,6 +246,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                 PublicKey.fromHex(row.getString("sender")),
                 row.getString("kind"),
                 TransferRows.readOrder(row),
-                row.getString("named"));
+                row.getString("named"),
+                name(row, "transfer_id"));
     }
 }

@@ -7,6 +7,7 @@ import dev.rensa.service.database.Query;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.RequestTakenException;
@@ -70,8 +71,7 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public void record(ReplicaId replica, List<Transition> transitions) {
-        database.write("steps of transfers", connection -> {
-            JdbcLaneStore.fence(connection, database.dialect(), replica);
+        database.fence().write(replica, "steps of transfers", connection -> {
             record(connection, transitions);
             return true;
         });
@@ -85,9 +85,9 @@ public final class JdbcTransferStore implements TransferStore {
             List<FollowedBlock> connected,
             BigInteger bestWork,
             Income income,
+            Findings findings,
             List<Transition> transitions) {
-        database.write("blocks", connection -> {
-            JdbcLaneStore.fence(connection, database.dialect(), replica);
+        database.fence().write(replica, "blocks", connection -> {
             forget(connection, network, "height > ?", forkHeight);
             try (PreparedStatement insert = connection.prepareStatement(
                     "INSERT INTO followed_block (network, height, hash) VALUES (?, ?, ?)")) {
@@ -99,7 +99,8 @@ public final class JdbcTransferStore implements TransferStore {
                 }
                 insert.executeBatch();
             }
-            long oldest = connected.getLast().height() - MAX_FOLLOWED_BLOCKS;
+            long oldest =
+                    (connected.isEmpty() ? forkHeight : connected.getLast().height()) - MAX_FOLLOWED_BLOCKS;
             if (oldest > 0) {
                 forget(connection, network, "height > 1 AND height <= ?", oldest);
             }
@@ -116,14 +117,14 @@ public final class JdbcTransferStore implements TransferStore {
                 FormerChain.leave(connection, network);
             }
             FormerChain.rejoin(connection, network, connected);
+            JdbcReconciliationStore.write(connection, network, findings);
             return true;
         });
     }
 
     @Override
     public void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress) {
-        database.write("payments in older blocks", connection -> {
-            JdbcLaneStore.fence(connection, database.dialect(), replica);
+        database.fence().write(replica, "payments in older blocks", connection -> {
             new IncomeWriter(connection, network, found).writeFound(tipHeight, progress);
             return true;
         });
@@ -296,15 +297,6 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
-    public long heldFrom(BlockHash network) {
-        return database.queryOne(
-                        "SELECT COALESCE(held_from, 0) FROM network WHERE hash = ?",
-                        statement -> statement.setString(1, network.toHex()),
-                        row -> row.getLong(1))
-                .orElse(0L);
-    }
-
-    @Override
     public BigInteger bestWork(BlockHash network) {
         return database.queryOne(
                         "SELECT best_work FROM network WHERE hash = ?",
@@ -349,6 +341,7 @@ public final class JdbcTransferStore implements TransferStore {
             }
         }
         FormerTransactions.write(connection, transitions);
+        JdbcReconciliationStore.forgetRecognised(connection, transitions);
         audit(connection, transitions);
     }
 

@@ -18,7 +18,7 @@ final class RestoredRows {
     private RestoredRows() {}
 
     static void mark(Connection connection, long nowMillis) throws SQLException {
-        noteWhereToLook(connection);
+
         hold(connection, nowMillis);
         try (PreparedStatement update = connection.prepareStatement("UPDATE transfer SET version = version + 1,"
                 + " updated_at = ? WHERE state IN ('signed', 'submitted', 'mined')")) {
@@ -34,6 +34,7 @@ final class RestoredRows {
             insert.executeUpdate();
         }
         try (PreparedStatement update = connection.prepareStatement("UPDATE event_counter SET epoch = ?,"
+                + " last_timed = COALESCE(last_timed, last),"
                 + " last = (SELECT MAX(seq) FROM (SELECT seq FROM transfer_event"
                 + " UNION ALL SELECT last FROM event_counter) AS numbers) WHERE id = 1")) {
             update.setLong(1, nowMillis);
@@ -41,21 +42,6 @@ final class RestoredRows {
         }
         try (Statement update = connection.createStatement()) {
             update.executeUpdate("UPDATE approval SET restored = 1 WHERE " + JdbcApprovalStore.OPEN);
-        }
-    }
-
-    /**
-     * Held transfers can be paid only above the backup's last block. Transfers that were already held keep their
-     * earlier height.
-     */
-    private static void noteWhereToLook(Connection connection) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement("UPDATE network SET held_from = CASE"
-                + " WHEN held_from IS NOT NULL AND EXISTS (SELECT 1 FROM transfer WHERE transfer.network = network.hash"
-                + " AND state = 'requested' AND reason_code = ?) THEN held_from"
-                + " ELSE (SELECT COALESCE(MAX(height), 0) FROM followed_block WHERE followed_block.network = network.hash)"
-                + " END")) {
-            update.setString(1, Transfer.RESTORED);
-            update.executeUpdate();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
@@ -26,14 +27,14 @@ final class TransferRows {
 
     static final String COLUMNS = "id, network, wallet_id, account_index, sender, kind, " + ORDER_COLUMNS
             + ", idempotency_key, request_hash, created_at, state, version, updated_at, nonce, raw,"
-            + " height, block, reason_code, reason, transaction_id";
+            + " height, block, reason_code, reason, transaction_id, mark";
 
     /** The same with the key that the request had, on whichever chain, and the number of that chain. */
     static final String SELECTED =
             COLUMNS.replace("idempotency_key", "COALESCE(idempotency_key, former_key) AS named") + ", chain";
 
     static final String INSERT = "INSERT INTO transfer (" + COLUMNS
-            + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+            + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     /**
      * Updates only the previous version, because a lost update would lose a payment. Open transfers always belong to
@@ -47,6 +48,7 @@ final class TransferRows {
     static final String ABOVE_ALL_IDS = "g";
 
     private static final int FIRST_CHANGING_COLUMN = 15;
+    private static final int MARK_COLUMN = 25;
 
     private TransferRows() {}
 
@@ -67,6 +69,8 @@ final class TransferRows {
         statement.setString(13, transfer.requestHash());
         statement.setLong(14, transfer.createdAtMillis());
         setChanging(statement, FIRST_CHANGING_COLUMN, transfer);
+        Hash mark = transfer.mark();
+        statement.setString(MARK_COLUMN, mark == null ? null : mark.toHex());
     }
 
     static void setUpdate(PreparedStatement statement, Change change) throws SQLException {
@@ -109,6 +113,7 @@ final class TransferRows {
     static Transfer read(ResultSet row) throws SQLException {
         String raw = row.getString("raw");
         String block = row.getString("block");
+        String mark = row.getString("mark");
         return new Transfer(
                 new TransferId(row.getString("id")),
                 BlockHash.fromHex(row.getString("network")),
@@ -119,6 +124,7 @@ final class TransferRows {
                 readOrder(row),
                 row.getString("named"),
                 row.getString("request_hash"),
+                mark == null ? null : Hash.fromHex(mark),
                 row.getLong("created_at"),
                 TransferState.ofCode(row.getString("state")),
                 row.getInt("version"),

@@ -6,6 +6,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Applies connected and abandoned blocks to transfers. Runs on the writer thread. */
@@ -27,35 +28,50 @@ final class BlockEntry {
             } else {
                 ledger.findEnded(transaction)
                         .filter(ended -> ended.isPaidBy(transaction))
-                        .ifPresentOrElse(
-                                ended -> revive(ledger, ended, transaction, block),
-                                () -> ledger.findPaidElsewhere(transaction)
-                                        .ifPresent(paid -> paidElsewhere(ledger, paid, transaction, block)));
+                        .ifPresent(ended -> revive(ledger, ended, transaction, block));
             }
         }
     }
 
     /** Marks the transfer as mined in the block. */
-    static void mined(Ledger ledger, Transfer transfer, Transaction transaction, long height, BlockHash block) {
-        ledger.step(
+    static Transfer mined(Ledger ledger, Transfer transfer, Transaction transaction, long height, BlockHash block) {
+        endRival(ledger, transfer, transaction.nonce());
+        return ledger.step(
                 transfer,
                 transfer.mined(transaction, height, block, ledger.now()),
                 "mined at height " + height + " in block " + block);
     }
 
-    private static void paidElsewhere(Ledger ledger, Transfer paid, Transaction transaction, Block block) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "transfer {0} was paid by transaction {1}, which another wallet with the same keys "
-                        + "signed. Stop that wallet if it still runs",
-                paid.id(),
-                transaction.id());
-        endRival(ledger, paid, transaction.nonce(), "which another wallet of the same keys paid,");
-        ledger.step(
-                paid,
-                paid.mined(transaction, block.height(), block.hash(), ledger.now()),
-                "mined at height " + block.height() + " in block " + block.hash()
-                        + ", signed by another wallet of the same keys");
+    /**
+     * Undoes the transfers in abandoned blocks.
+     *
+     * @param reopened the final transfers among them
+     */
+    static void undo(Ledger ledger, long fork, List<Transfer> reopened) {
+        ledger.claim(reopened.stream().map(Transfer::sender).toList());
+        for (Transfer transfer : ledger.open()) {
+            Long height = transfer.height();
+            if (transfer.state() == TransferState.MINED && height != null && height > fork) {
+                sendBack(ledger, transfer);
+            }
+        }
+        reopened.stream().filter(each -> ledger.holds(each.sender())).forEach(each -> reopen(ledger, each));
+    }
+
+    /** If another transfer has its nonce by now, nodes have the transaction of that one. */
+    private static void reopen(Ledger ledger, Transfer lost) {
+        long nonce = Objects.requireNonNull(lost.nonce(), "a final transfer has a nonce");
+        Optional<Transfer> holder = ledger.holderOf(lost.sender(), nonce);
+        if (holder.isEmpty()) {
+            sendBack(ledger, lost);
+        } else if (!holder.get().id().equals(lost.id())) {
+            ledger.end(
+                    lost,
+                    TransferState.REPLACED,
+                    "nonce-used",
+                    "the chain lost its block, and transfer " + holder.get().id() + " has its nonce " + nonce
+                            + ": request this transfer again when that one is final");
+        }
     }
 
     /** Its block is no longer on the chain. */
@@ -81,12 +97,20 @@ final class BlockEntry {
             BlockHash there = canonical.get(height);
             if (there != null && !there.equals(transfer.block())) {
                 sendBack(ledger, transfer);
-            } else if (tipHeight - height + 1 >= confirmations) {
-                ledger.step(
-                        transfer,
-                        transfer.settled(ledger.now()),
-                        confirmations + (confirmations == 1 ? " confirmation" : " confirmations"));
+            } else {
+                settle(ledger, transfer, tipHeight, confirmations);
             }
+        }
+    }
+
+    /** Finalises a transfer in a block of the followed chain, if it has enough confirmations. */
+    static void settle(Ledger ledger, Transfer mined, long tipHeight, int confirmations) {
+        Long height = mined.height();
+        if (height != null && tipHeight - height + 1 >= confirmations) {
+            ledger.step(
+                    mined,
+                    mined.settled(ledger.now()),
+                    confirmations + (confirmations == 1 ? " confirmation" : " confirmations"));
         }
     }
 
@@ -96,8 +120,7 @@ final class BlockEntry {
      */
     private static void revive(Ledger ledger, Transfer ended, Transaction transaction, Block block) {
         ledger.claim(List.of(ended.sender()));
-        Long nonce = ended.nonce();
-        if (!ledger.holds(ended.sender()) || nonce == null) {
+        if (!ledger.holds(ended.sender())) {
             return;
         }
         LOG.log(
@@ -106,7 +129,7 @@ final class BlockEntry {
                 ended.id(),
                 ended.state().code(),
                 block.height());
-        endRival(ledger, ended, nonce, "which had been given up,");
+        endRival(ledger, ended, transaction.nonce());
         ledger.step(
                 ended,
                 ended.mined(transaction, block.height(), block.hash(), ledger.now()),
@@ -115,14 +138,14 @@ final class BlockEntry {
     }
 
     /** Other transfers with the nonce of a mined transfer can never be mined. */
-    private static void endRival(Ledger ledger, Transfer mined, long nonce, String which) {
+    private static void endRival(Ledger ledger, Transfer mined, long nonce) {
         ledger.holderOf(mined.sender(), nonce)
                 .filter(holder -> !holder.id().equals(mined.id()))
                 .ifPresent(rival -> ledger.end(
                         rival,
                         TransferState.REPLACED,
                         "nonce-used",
-                        "transfer " + mined.id() + ", " + which + " was mined with its nonce " + nonce
+                        "transfer " + mined.id() + " was mined with its nonce " + nonce
                                 + ": request this transfer again"));
     }
 }

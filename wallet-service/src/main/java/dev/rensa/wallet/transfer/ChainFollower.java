@@ -6,20 +6,13 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.ChainReader;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.UnknownHistoryException;
-import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
-import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
@@ -39,46 +32,50 @@ final class ChainFollower {
     private static final System.Logger LOG = System.getLogger(ChainFollower.class.getName());
 
     private final BlockHash network;
-    private final TransferStore store;
+
     private final TransferWriter writer;
     private final ReceivedStore received;
-    private final IncomeReader incomes;
+
     private final int confirmations;
     private final Heartbeat heartbeat;
 
-    /**
-     * Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only read.
-     */
-    private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
-
-    private BigInteger bestWork;
-
-    /**
-     * The replica id under which this process stored the followed blocks; null if another process may have stored them.
-     * The threading rule above applies.
-     */
-    private @Nullable ReplicaId writtenAs;
-
+    private final FollowedChain recorded;
+    private final NavigableMap<Long, BlockHash> followed;
+    private final ForkFinder forks;
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
     private final ChainResetDetector resetDetector = new ChainResetDetector();
+    private long missingBlocks;
 
     ChainFollower(
             Network network,
             TransferStore store,
+            ReconciliationStore reconciliation,
             ReceivedStore received,
             TransferWriter writer,
             int confirmations,
             Heartbeat heartbeat) {
         this.network = network.hash();
-        this.store = store;
+
         this.writer = writer;
         this.received = received;
-        this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
+
         this.confirmations = confirmations;
         this.heartbeat = heartbeat;
-        this.bestWork = BigInteger.ZERO;
-        readWritten();
+        IncomeReader incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
+        this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
+        this.followed = recorded.blocks();
+        this.forks = new ForkFinder(network.hash(), reconciliation);
+    }
+
+    /** Blocks from the one that holds a transfer to the tip, both included, that make it final. */
+    int confirmations() {
+        return confirmations;
+    }
+
+    /** The followed blocks above the best node's tip in the last round. */
+    long missingBlocks() {
+        return missingBlocks;
     }
 
     BlockHash network() {
@@ -91,11 +88,6 @@ final class ChainFollower {
     }
 
     /** Whether this block is on the followed chain, or too deep to be looked up or reorganised. */
-    boolean stands(Block block) {
-        return stands(block.height(), block.hash());
-    }
-
-    /** The same check for a block given by height and hash. */
     boolean stands(long height, BlockHash hash) {
         BlockHash known = followed.get(height);
         return known == null ? height < height() : known.equals(hash);
@@ -116,14 +108,24 @@ final class ChainFollower {
     /**
      * Catches up with the best node.
      *
+     * @param allNodesAnswer whether no known node is unreachable
      * @return whether the node is on the chain followed; if not, nothing should be sent to it for now
      */
-    boolean follow(ChainReader chain) {
+    boolean follow(ChainReader chain, boolean allNodesAnswer) {
         StatusView status = chain.status();
         if (!status.ready()) {
             // The node is syncing, so blocks that it lacks may still exist.
             return false;
         }
+        recorded.resume();
+        try {
+            return follow(chain, status, allNodesAnswer);
+        } finally {
+            missingBlocks = Math.max(0, height() - status.height());
+        }
+    }
+
+    private boolean follow(ChainReader chain, StatusView status, boolean allNodesAnswer) {
         BlockHash tip = BlockHash.fromHex(status.tip());
         if (followed.isEmpty()) {
             begin(chain, status, tip);
@@ -133,11 +135,22 @@ final class ChainFollower {
             resetDetector.forget();
             return true;
         }
-        long fork = fork(chain, status);
-        if (fork == 0 && followed.lastKey() > 0 && hasLessWork(status)) {
+        FollowedBlock fork = forks.find(chain, status.height(), followed);
+        boolean sharesNothing = fork.height() == 0 && hasLessWork(status);
+        if (sharesNothing && !ChainResetDetector.isYoung(height())) {
             if (resetDetector.isCertain(chain, followed)) {
-                reset(status);
+                recorded.reset(new BigInteger(status.work()));
             }
+            return false;
+        }
+        if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
+            // Its next block will show whether it lags. A chain that ends below all kept blocks cannot show that.
+            boolean mayShow = followed.containsKey(status.height() + 1);
+            if (!resetDetector.hasGoneBack(allNodesAnswer || !mayShow)) {
+                return !sharesNothing;
+            }
+            recorded.commit(fork, List.of(), List.of(), recorded.bestWork());
+            resetDetector.forget();
             return false;
         }
         resetDetector.forget();
@@ -164,7 +177,7 @@ final class ChainFollower {
             first.add(new FollowedBlock(status.height(), tip));
             searchForWhatCameBefore();
         }
-        commit(0, first, List.of(), new BigInteger(status.work()));
+        recorded.commit(first.getFirst(), first, List.of(), new BigInteger(status.work()));
     }
 
     /** An account added while no node was available may have payments in the skipped blocks. */
@@ -174,47 +187,21 @@ final class ChainFollower {
         }
     }
 
-    /** The highest followed block that the node has on its canonical chain; block 0 is always one. */
-    private long fork(ChainReader chain, StatusView status) {
-        for (Map.Entry<Long, BlockHash> entry : followed.descendingMap().entrySet()) {
-            if (entry.getKey() == 0) {
-                break;
-            }
-            if (entry.getKey() <= status.height()) {
-                Optional<BlockHash> there = chain.hashAt(entry.getKey());
-                if (there.isPresent() && there.get().equals(entry.getValue())) {
-                    return entry.getKey();
-                }
-            }
-        }
-        return 0;
+    /** Whether the node's chain ends below the followed one, and differs from it in no block that the wallet kept. */
+    private boolean isOnlyShorter(FollowedBlock fork, StatusView status) {
+        Long next = followed.higherKey(fork.height());
+        return next != null && next > status.height();
     }
 
     private boolean hasLessWork(StatusView status) {
-        return new BigInteger(status.work()).compareTo(bestWork) < 0;
+        return new BigInteger(status.work()).compareTo(recorded.bestWork()) < 0;
     }
 
-    private void reset(StatusView status) {
-        BigInteger work = new BigInteger(status.work());
-        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
-            if (takesOver(ledger)) {
-                return false;
-            }
-            ChainResetDetector.end(ledger);
-            write(ledger, TransferStore.CHAIN_RESET, List.of(new FollowedBlock(0, network)), work, List.of());
-            return true;
-        }));
-        if (isEntered) {
-            followed.clear();
-            followed.put(0L, network);
-            bestWork = work;
-        }
-    }
-
-    private void connect(ChainReader chain, long fork, StatusView status) {
-        BigInteger work = bestWork.max(new BigInteger(status.work()));
-        long disconnectFrom = fork;
-        BlockHash parent = followed.get(fork);
+    private void connect(ChainReader chain, FollowedBlock shared, StatusView status) {
+        BigInteger work = recorded.bestWork().max(new BigInteger(status.work()));
+        long fork = shared.height();
+        FollowedBlock disconnectFrom = shared;
+        BlockHash parent = shared.hash();
         long target = Math.min(status.height(), fork + MAX_BLOCKS_A_ROUND);
         List<FollowedBlock> connected = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
@@ -229,16 +216,16 @@ final class ChainFollower {
             blocks.add(block.get());
             connected.add(new FollowedBlock(height, parent));
             if (connected.size() == MAX_BLOCKS_A_COMMIT) {
-                if (!commit(disconnectFrom, connected, blocks, work)) {
+                if (!recorded.commit(disconnectFrom, connected, blocks, work)) {
                     return;
                 }
-                disconnectFrom = height;
+                disconnectFrom = connected.getLast();
                 connected.clear();
                 blocks.clear();
             }
         }
         if (!connected.isEmpty()) {
-            commit(disconnectFrom, connected, blocks, work);
+            recorded.commit(disconnectFrom, connected, blocks, work);
         }
     }
 
@@ -264,7 +251,8 @@ final class ChainFollower {
      *
      * @return whether the node is on the chain followed
      */
-    private boolean passOver(ChainReader chain, long fork, StatusView status, UnknownHistoryException why) {
+    private boolean passOver(ChainReader chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
+        long fork = shared.height();
         if (WriterReplies.await(
                 writer.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
             gaps.log("stopped following the chain at height " + fork
@@ -290,99 +278,6 @@ final class ChainFollower {
             chain.hashAt(FIRST_MINED).ifPresent(first -> passed.add(new FollowedBlock(FIRST_MINED, first)));
         }
         passed.add(new FollowedBlock(last, hash.get()));
-        return commit(fork, passed, List.of(), bestWork.max(new BigInteger(status.work())));
-    }
-
-    /** Records blocks. Returns false if another process stored different ones; the next round continues from those. */
-    private boolean commit(long fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
-        List<FollowedBlock> entered = List.copyOf(connected);
-        List<Block> brought = List.copyOf(blocks);
-        List<ReceivedPayment> received = incomes.read(brought);
-        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
-            if (takesOver(ledger)) {
-                return false;
-            }
-            if (!followed.isEmpty() && fork < followed.lastKey()) {
-                disconnect(ledger, fork);
-            }
-            brought.forEach(block -> BlockEntry.mine(ledger, block));
-            BlockEntry.settle(ledger, entered, confirmations);
-            write(ledger, fork, entered, work, received);
-            return true;
-        }));
-        if (!isEntered) {
-            return false;
-        }
-        followed.tailMap(fork, false).clear();
-        entered.forEach(block -> followed.put(block.height(), block.hash()));
-        while (followed.size() > TransferStore.MAX_FOLLOWED_BLOCKS) {
-            Long oldest = followed.higherKey(FIRST_MINED);
-            if (oldest == null) {
-                break;
-            }
-            followed.remove(oldest);
-        }
-        bestWork = work;
-        return true;
-    }
-
-    private void disconnect(Ledger ledger, long fork) {
-        LOG.log(
-                System.Logger.Level.INFO,
-                "the chain was reorganised above height {0}; the previous tip was at {1}",
-                fork,
-                followed.lastKey());
-        // Final transfers of a chain that was reset are above the fork too, but in blocks that were never on this
-        // chain.
-        List<Transfer> reopened = store.finalAbove(network, fork).stream()
-                .filter(transfer -> Objects.equals(followed.get(transfer.height()), transfer.block()))
-                .toList();
-        ledger.claim(reopened.stream().map(Transfer::sender).toList());
-        List<Transfer> gone = new ArrayList<>(reopened);
-        ledger.open().stream()
-                .filter(transfer -> transfer.state() == TransferState.MINED && isAbove(transfer, fork))
-                .forEach(gone::add);
-        gone.stream()
-                .filter(transfer -> ledger.holds(transfer.sender()))
-                .forEach(transfer -> BlockEntry.sendBack(ledger, transfer));
-    }
-
-    /**
-     * Only one process records blocks and their payments. A successor continues from the stored blocks, even if it has
-     * read further itself. Transfers that it saw in other blocks are checked against the chain again.
-     */
-    private boolean takesOver(Ledger ledger) {
-        if (!ledger.keepsChain() || ledger.replica().equals(writtenAs)) {
-            return false;
-        }
-        NavigableMap<Long, BlockHash> before = new TreeMap<>(followed);
-        readWritten();
-        writtenAs = ledger.replica();
-        if (before.equals(followed)) {
-            return false;
-        }
-        ledger.doubtAll();
-        return true;
-    }
-
-    private void readWritten() {
-        followed.clear();
-        store.followed(network).forEach(block -> followed.put(block.height(), block.hash()));
-        bestWork = bestWork.max(store.bestWork(network));
-    }
-
-    private void write(
-            Ledger ledger, long fork, List<FollowedBlock> entered, BigInteger work, List<ReceivedPayment> received) {
-        if (ledger.keepsChain()) {
-            ledger.commit(fork, entered, work, new Income(received, confirmations, ledger.now()));
-        } else {
-            writtenAs = null;
-            ledger.commit();
-        }
-    }
-
-    private static boolean isAbove(Transfer transfer, long fork) {
-        Long height = transfer.height();
-        return height != null && height > fork;
+        return recorded.commit(shared, passed, List.of(), recorded.bestWork().max(new BigInteger(status.work())));
     }
 }

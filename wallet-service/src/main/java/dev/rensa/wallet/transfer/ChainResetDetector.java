@@ -5,8 +5,7 @@ import dev.rensa.wallet.node.ChainReader;
 import java.util.NavigableMap;
 
 /**
- * Distinguishes a network reset from a lagging node. Used when the best node shares no followed block above 0 and has
- * less work than before. Not thread-safe.
+ * Distinguishes a chain that was reset or went back from a lagging node. Not thread-safe.
  */
 final class ChainResetDetector {
 
@@ -20,6 +19,9 @@ final class ChainResetDetector {
 
     /** Consecutive rounds that saw a new chain. */
     private int rounds;
+
+    /** Consecutive rounds that saw a shorter chain. */
+    private int shorterRounds;
 
     /**
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
@@ -40,9 +42,24 @@ final class ChainResetDetector {
         return true;
     }
 
+    /**
+     * Checks whether a chain went back that ends below the followed one. A node that is down may have the missing blocks,
+     * so every node must answer for several rounds.
+     */
+    boolean hasGoneBack(boolean allNodesAnswer) {
+        shorterRounds = allNodesAnswer ? shorterRounds + 1 : 0;
+        return shorterRounds >= ROUNDS;
+    }
+
+    /** Whether the followed chain is too short for a reset to be told from a reorganisation. */
+    static boolean isYoung(long height) {
+        return height < MIN_HEIGHT;
+    }
+
     /** The chain that is followed was seen. */
     void forget() {
         rounds = 0;
+        shorterRounds = 0;
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */

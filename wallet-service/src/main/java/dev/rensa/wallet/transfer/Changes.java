@@ -56,6 +56,7 @@ public final class Changes {
     public CompletionStage<Transfer> cancel(Transfer transfer, String actor) {
         return change(transfer, (ledger, current) -> {
             if (!current.state().isUnderWay()) {
+                requireUnpaid(ledger, current);
                 return ledger.end(
                         current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
             }
@@ -68,6 +69,14 @@ public final class Changes {
                     current.order().validUntil());
             return ledger.resign(current, nothing, actor, "to be cancelled by a payment of 1 mon to its own account");
         });
+    }
+
+    /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */
+    private static void requireUnpaid(Ledger ledger, Transfer unsigned) {
+        if (!(unsigned.isHeld() || ledger.lane(unsigned.sender()).isCertain())
+                || ledger.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
+            throw TransferRefusedException.reconciling();
+        }
     }
 
     private interface Change {

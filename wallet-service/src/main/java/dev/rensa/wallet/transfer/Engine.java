@@ -21,6 +21,7 @@ public final class Engine implements AutoCloseable {
     /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
     public Engine(
             TransferStore store,
+            ReconciliationStore reconciliation,
             ReceivedStore received,
             PayoutStore payoutStore,
             LaneStore lanes,
@@ -35,12 +36,20 @@ public final class Engine implements AutoCloseable {
                 nodes,
                 report -> Objects.requireNonNull(outcomes.get(), "set below").enter(report));
         this.writer = new TransferWriter(
-                store, lanes, settings.lease(), new Signer(wallets, random), random, clock, broadcaster::deliver);
+                store,
+                reconciliation,
+                lanes,
+                settings.lease(),
+                new Signer(wallets),
+                random,
+                clock,
+                broadcaster::deliver);
         FollowUpCommands followUps = new FollowUpCommands(writer, broadcaster::deliver);
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.changes = new Changes(writer, broadcaster::deliver);
         outcomes.set(new Outcomes(writer));
-        this.tracker = new Tracker(nodes, store, received, writer, clock, settings, broadcaster::deliver);
+        this.tracker =
+                new Tracker(nodes, store, reconciliation, received, writer, clock, settings, broadcaster::deliver);
         this.restoration = new Restoration(writer, tracker, followUps);
     }
 

@@ -1,7 +1,6 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.api.AccountView;
-import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The open transfers of one sender. Assigns consecutive nonces and tracks the reserved funds. Owned by the writer
@@ -31,6 +31,11 @@ final class Lane {
 
     private long nextNonce;
     private boolean known;
+    private @Nullable Doubt doubt;
+
+    /** Lower nonces are those of final transfers, or were seen in blocks. */
+    private long explainedBelow;
+
     private long usedMillis;
 
     private final MonSum waitingCost = new MonSum();
@@ -59,23 +64,24 @@ final class Lane {
         return Optional.ofNullable(byNonce.get(nonce));
     }
 
-    /**
-     * Returns the transfer paid by a transaction from another wallet with the same keys, such as the source of a
-     * backup.
-     */
-    Optional<Transfer> paidBy(Transaction transaction) {
-        return holderOf(transaction.nonce())
-                .filter(transfer -> transfer.state().isUnderWay() && transfer.isPaidBy(transaction))
-                .or(() -> waiting.values().stream()
-                        .filter(transfer -> transfer.isHeld()
-                                && transfer.isPaidBy(transaction)
-                                && transfer.order().validUntil() == transaction.validUntil())
-                        .findFirst());
+    /** Present while the nodes and the database disagree about the used nonces. */
+    Optional<Doubt> doubt() {
+        return Optional.ofNullable(doubt);
+    }
+
+    /** Whether every used nonce is explained, so that no transaction which the wallet has not seen can pay a request. */
+    boolean isCertain() {
+        return known && doubt == null;
+    }
+
+    /** Whether a view has mined nonces that this lane never assigned or saw. */
+    boolean isBehind(AccountView view) {
+        return view.nextNonce() > nextNonce;
     }
 
     /** Whether nodes have pending transactions of this account that this wallet did not create. */
     boolean hasForeignPending(AccountView view) {
-        for (long nonce = view.nextNonce(); nonce < view.pendingNextNonce(); nonce++) {
+        for (long nonce = Math.max(view.nextNonce(), explainedBelow); nonce < view.pendingNextNonce(); nonce++) {
             if (!byNonce.containsKey(nonce)) {
                 return true;
             }
@@ -83,11 +89,64 @@ final class Lane {
         return false;
     }
 
-    /** Applies a node's view of the account. External transactions with the same key advance the next nonce. */
-    void learn(AccountView view) {
+    /** Whether more transactions wait behind a gap than this lane has there. */
+    private boolean hasForeignQueued(AccountView view) {
+        long queued = view.pendingTransactions() - (view.pendingNextNonce() - view.nextNonce());
+        return queued > 0
+                && queued > byNonce.tailMap(view.pendingNextNonce(), true).size();
+    }
+
+    /**
+     * Compares the first view of the account with what the database knows. A view that lacks final transfers raises a doubt
+     * too: the node lags, or the chain went back and the wallet has not undone them yet.
+     */
+    void begin(long nonceAfterFinal, AccountView view) {
         known = true;
-        nextNonce = Math.max(nextNonce, Math.max(view.nextNonce(), view.pendingNextNonce()));
+        explainedBelow = nonceAfterFinal;
+        nextNonce = Math.max(nextNonce, nonceAfterFinal);
+        long afterMined = byNonce.entrySet().stream()
+                .filter(holder -> holder.getValue().state() == TransferState.MINED)
+                .mapToLong(holder -> holder.getKey() + 1)
+                .reduce(nonceAfterFinal, Math::max);
+        if (view.nextNonce() < nonceAfterFinal
+                || view.nextNonce() > afterMined
+                || hasForeignPending(view)
+                || hasForeignQueued(view)) {
+            doubt = new Doubt();
+        }
+    }
+
+    /** Applies a node's view of the account, which may be stale. A used nonce that is free here raises a doubt. */
+    void learn(AccountView view) {
+        long used = Math.max(view.nextNonce(), view.pendingNextNonce());
+        if (doubt == null && used > (freed.isEmpty() ? nextNonce : Math.min(nextNonce, freed.first()))) {
+            doubt = new Doubt();
+        }
         freed.headSet(view.nextNonce()).clear();
+    }
+
+    /**
+     * Ends the doubt unless the current view has further unknown transactions.
+     *
+     * @param covered a view whose mined transactions the wallet has seen
+     * @return whether the doubt ended
+     */
+    boolean resolve(AccountView covered, AccountView current) {
+        explainedBelow = covered.nextNonce();
+        nextNonce = Math.max(covered.nextNonce(), byNonce.isEmpty() ? 0 : byNonce.lastKey() + 1);
+        freed.tailSet(nextNonce).clear();
+        if (isBehind(current) || hasForeignPending(current) || hasForeignQueued(current)) {
+            return false;
+        }
+        doubt = null;
+        return true;
+    }
+
+    /** The number of transfers that get no nonce because an unknown transaction may pay them. */
+    int heldCount() {
+        return doubt != null
+                ? waiting.size()
+                : (int) waiting.values().stream().filter(Transfer::isHeld).count();
     }
 
     /** Mon reserved by transfers that are unpaid at {@code chainNextNonce}, capped at 2⁶³ − 1. */
@@ -148,14 +207,18 @@ final class Lane {
         freed.add(nonce);
     }
 
-    /** Nonces that no transfer of ours has, although later ones wait for them. */
+    /**
+     * Nonces that no transfer of ours has, although later ones wait for them. Unknown transactions behind a gap count
+     * too, because the transfers that they hold up could wait forever.
+     */
     List<Long> gaps(AccountView view) {
-        List<Long> gaps = new ArrayList<>();
-        if (byNonce.isEmpty()) {
-            return gaps;
-        }
         long from = Math.max(view.nextNonce(), view.pendingNextNonce());
-        for (long nonce = from; nonce < byNonce.lastKey() && gaps.size() < MAX_GAPS; nonce++) {
+        long end = byNonce.isEmpty() ? 0 : byNonce.lastKey();
+        if (doubt != null && !waiting.isEmpty() && hasForeignQueued(view)) {
+            end = Math.max(end, from + 1);
+        }
+        List<Long> gaps = new ArrayList<>();
+        for (long nonce = from; nonce < end && gaps.size() < MAX_GAPS; nonce++) {
             if (!byNonce.containsKey(nonce)) {
                 gaps.add(nonce);
             }

@@ -1,12 +1,9 @@
 package dev.rensa.wallet.transfer;
 
-import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.received.Income;
@@ -49,12 +46,14 @@ final class Ledger {
     /** Senders with transfers that ended although their transactions may have been sent. */
     private final Set<PublicKey> endedSenders;
 
-    private final ForeignLaneSpending foreignSpending = new ForeignLaneSpending();
+    private final Admission admission;
+    private final Recognition recognition;
     private UncheckedTransfers unchecked = new UncheckedTransfers();
 
     private Ledger(
             BlockHash network,
             TransferStore store,
+            ReconciliationStore reconciliation,
             HeldLanes heldLanes,
             Signer signer,
             TransferId.Source ids,
@@ -68,18 +67,21 @@ final class Ledger {
         this.ids = ids;
         this.clock = clock;
         this.outcomeCounts = outcomeCounts;
+        this.recognition = new Recognition(network, reconciliation, signer);
+        this.admission = new Admission(this, store);
     }
 
     /** Reads what is open in the lanes that this process holds. */
     static Ledger load(
             BlockHash network,
             TransferStore store,
+            ReconciliationStore reconciliation,
             HeldLanes heldLanes,
             Signer signer,
             TransferId.Source ids,
             Clock clock,
             OutcomeCounts outcomeCounts) {
-        Ledger ledger = new Ledger(network, store, heldLanes, signer, ids, clock, outcomeCounts);
+        Ledger ledger = new Ledger(network, store, reconciliation, heldLanes, signer, ids, clock, outcomeCounts);
         store.open(network, heldLanes.replica()).forEach(ledger::takeIn);
         return ledger;
     }
@@ -152,9 +154,12 @@ final class Ledger {
                 : Optional.empty();
     }
 
-    /** Returns the open transfer paid by a transaction that another wallet signed. */
-    Optional<Transfer> findPaidElsewhere(Transaction transaction) {
-        return open.laneOf(transaction.sender()).flatMap(lane -> lane.paidBy(transaction));
+    Recognition recognition() {
+        return recognition;
+    }
+
+    Admission admission() {
+        return admission;
     }
 
     /** The open transfer that has a nonce. */
@@ -198,52 +203,27 @@ final class Ledger {
         return open.busySenders();
     }
 
+    List<PublicKey> doubtedSenders() {
+        return open.doubtedSenders();
+    }
+
+    int heldCount() {
+        return open.heldCount();
+    }
+
     Lane lane(PublicKey sender) {
         return open.lane(sender);
     }
 
-    /**
-     * Adds a request without committing.
-     *
-     * @param view the sender's account as a node sees it
-     * @throws TransferRefusedException if the account cannot pay it, or too many are open
-     */
-    Transfer request(TransferRequest request, AccountView view) {
-        return requestAll(List.of(request), view).getFirst();
-    }
-
-    /**
-     * Adds several requests of one account, all or none, without committing.
-     *
-     * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
-     */
-    List<Transfer> requestAll(List<TransferRequest> requests, AccountView view) {
-        PublicKey sender = requests.getFirst().from().key();
-        boolean here = holds(sender);
-        Lane lane = lane(sender);
-        if (here) {
-            lane.use(now());
-            lane.learn(view);
-        }
-        Funds.requireRoom(open.count(), requests.size());
-        long cost = Funds.cost(requests.stream().map(TransferRequest::order).toList());
-        long promised = here
-                ? lane.promised(view.nextNonce())
-                : foreignSpending.promised(sender, store.promised(network, sender, view.nextNonce()));
-        Funds.requirePayable(cost, view, promised);
-        List<Transfer> requested = requests.stream().map(this::newTransfer).toList();
-        if (here) {
-            requested.forEach(open::add);
-        } else {
-            foreignSpending.add(sender, cost);
-        }
-        return requested;
+    /** Takes a new transfer into its lane, without committing. */
+    void add(Transfer requested) {
+        open.add(requested);
     }
 
     /** Writes a payout and its transfers, which accepts them. */
     void commitPayout(PayoutStore payouts, Payout payout, List<Transition> requested) {
         payouts.insert(heldLanes.replica(), payout, requested);
-        foreignSpending.clear();
+        admission.committed();
     }
 
     TransferId nextId() {
@@ -257,20 +237,26 @@ final class Ledger {
     }
 
     /**
-     * Assigns nonces and signs in one commit, before anything is sent. Skips lanes whose account no node has reported.
+     * Assigns nonces and signs in one commit, before anything is sent. Transfers wait while an unknown transaction may
+     * pay them.
      */
     List<Transfer> advance(List<Transfer> requested) {
-        List<Transfer> reserved = new ArrayList<>();
-        for (Transfer transfer : requested.stream()
+        List<Transfer> ready = requested.stream()
                 .filter(each -> holds(each.sender()) && !each.isHeld())
-                .toList()) {
-            Lane lane = lane(transfer.sender());
-            if (lane.isKnown()) {
-                long nonce = lane.takeNonce();
-                reserved.add(step(transfer, transfer.reserved(nonce, now()), "assigned nonce " + nonce));
-            }
+                .filter(each -> lane(each.sender()).isCertain() || each.kind().equals(Transfer.GAP_FILLER))
+                .toList();
+        List<Transfer> reserved = new ArrayList<>();
+        for (Transfer transfer : recognition.adopt(this, ready)) {
+            long nonce = lane(transfer.sender()).takeNonce();
+            reserved.add(step(transfer, transfer.reserved(nonce, now()), "assigned nonce " + nonce));
         }
         return sign(reserved);
+    }
+
+    /** Gives a transfer an unknown transaction that was signed for it, uncommitted. The next round finds its block. */
+    void adopt(Transfer transfer, Transaction found) {
+        String cause = "recognised as " + found.id() + ", which the database did not know";
+        unchecked.add(step(transfer, transfer.signed(found, now()), Transition.WALLET, cause, true));
     }
 
     /** Another transaction for the nonce of a signed transfer, uncommitted. */
@@ -297,25 +283,6 @@ final class Ledger {
         }
         commit();
         return signed;
-    }
-
-    /** One mon from the sender to itself with a nonce that later transfers wait for. */
-    Transfer fillGap(Transfer later, long nonce, Amount fee) {
-        long now = now();
-        Transfer transfer = Transfer.requested(
-                ids.next(now),
-                new TransferRequest(
-                        network,
-                        new Account(later.wallet(), later.account(), later.sender(), now, null),
-                        Order.selfPayment(later.sender(), fee, 0),
-                        null,
-                        "",
-                        Transition.WALLET),
-                Transfer.GAP_FILLER,
-                now);
-        open.add(transfer);
-        lane(later.sender()).free(nonce);
-        return transfer;
     }
 
     /**
@@ -346,6 +313,10 @@ final class Ledger {
 
     /** The same, on behalf of an actor. */
     Transfer step(Transfer before, Transfer after, String actor, String cause) {
+        return step(before, after, actor, cause, false);
+    }
+
+    private Transfer step(Transfer before, Transfer after, String actor, String cause, boolean recognises) {
         unchecked.remove(before);
         open.remove(before);
         open.add(after);
@@ -357,7 +328,8 @@ final class Ledger {
                 cause,
                 same ? null : earlier,
                 null,
-                same && Objects.equals(before.nonce(), after.nonce())));
+                same && Objects.equals(before.nonce(), after.nonce()),
+                recognises));
         return after;
     }
 
@@ -370,16 +342,23 @@ final class Ledger {
     }
 
     /** Makes all steps durable together with the blocks that brought them. */
-    void commit(long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income) {
+    void commit(long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income, Findings findings) {
         store.recordBlocks(
-                heldLanes.replica(), network, forkHeight, connected, bestWork, income, List.copyOf(uncommitted));
+                heldLanes.replica(),
+                network,
+                forkHeight,
+                connected,
+                bestWork,
+                income,
+                findings,
+                List.copyOf(uncommitted));
         committed();
     }
 
     private void committed() {
         outcomeCounts.count(uncommitted);
         uncommitted.clear();
-        foreignSpending.clear();
+        admission.committed();
     }
 
     /** Forgets the state of all accounts, because their chain is gone. */
@@ -403,10 +382,5 @@ final class Ledger {
 
     long now() {
         return clock.millis();
-    }
-
-    private Transfer newTransfer(TransferRequest request) {
-        long now = now();
-        return Transfer.requested(ids.next(now), request, Transfer.PAYMENT, now);
     }
 }

@@ -2,13 +2,14 @@ package dev.rensa.wallet.transfer;
 
 import java.io.Serial;
 
-/** The lease of this process expired, and others took its lanes. Nothing was written. */
+/** The lease of this process expired and others took its lanes, or the database went back. Nothing was written. */
 public final class LostLeaseException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
     public LostLeaseException(ReplicaId replica) {
-        super("replica " + replica + " lost its lease; other replicas can take over its accounts");
+        super("replica " + replica
+                + " lost its lease, or the database lost its commits; other replicas can take over its accounts");
     }
 }

@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Fills nonce gaps with self-payments, so that later transfers can be mined. It also raises the fees of these fillers
@@ -153,8 +155,9 @@ final class NonceGapFiller {
     private static List<Transfer> fill(
             Ledger ledger, Lane lane, PublicKey sender, AccountView view, Set<Long> lasting, FeesView fees) {
         List<Transition> fillers = new ArrayList<>();
-        List<Transfer> underWay = lane.underWay();
-        List<Long> gaps = underWay.isEmpty()
+        Optional<Transfer> later =
+                Stream.concat(lane.underWay().stream(), lane.waiting().stream()).findFirst();
+        List<Long> gaps = later.isEmpty()
                 ? List.of()
                 : lane.gaps(view).stream().filter(lasting::contains).toList();
         for (long gap : gaps) {
@@ -162,12 +165,26 @@ final class NonceGapFiller {
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(asked(fees), most)));
             LOG.log(System.Logger.Level.WARNING, "filling nonce gap {0} of {1} with a self-payment", gap, sender);
             fillers.add(new Transition(
-                    ledger.fillGap(underWay.getLast(), gap, fee),
+                    filler(ledger, later.orElseThrow(), gap, fee),
                     Transition.WALLET,
                     "fills a nonce gap that blocks later transfers of this account",
                     null));
         }
         return ledger.commitRequested(fillers);
+    }
+
+    /** One mon from the sender to itself with a nonce that later transfers wait for. */
+    private static Transfer filler(Ledger ledger, Transfer later, long nonce, Amount fee) {
+        Account from = new Account(later.wallet(), later.account(), later.sender(), ledger.now(), null);
+        Order order = Order.selfPayment(later.sender(), fee, 0);
+        Transfer transfer = Transfer.requested(
+                ledger.nextId(),
+                new TransferRequest(ledger.network(), from, order, null, "", Transition.WALLET),
+                Transfer.GAP_FILLER,
+                ledger.now());
+        ledger.add(transfer);
+        ledger.lane(later.sender()).free(nonce);
+        return transfer;
     }
 
     /** The estimated fee of a transfer without a memo that should be mined soon. */

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 /** An immutable event for streams and webhooks. */
-public sealed interface Notice permits TransferNotice, ReceivedNotice {
+public sealed interface Notice permits TransferNotice, ReceivedNotice, DivergenceNotice {
 
     /** The sequence number, from 1. */
     long sequence();
@@ -11,6 +11,6 @@ public sealed interface Notice permits TransferNotice, ReceivedNotice {
     /** The time of the event, in milliseconds since 1970-01-01 UTC. */
     long atMillis();
 
-    /** A unique id. It includes the time, because a restored wallet reuses version numbers for different events. */
+    /** An id that follows from what happened. It is the same if the wallet forgets the event and notices it again. */
     String name();
 }

@@ -20,7 +20,13 @@ public enum NoticeType {
     TRANSFER_EXPIRED,
     RECEIVED_MINED,
     RECEIVED_FINAL,
-    RECEIVED_ORPHANED;
+    RECEIVED_ORPHANED,
+
+    /** The chain has transactions of paying accounts that the database does not know. */
+    CHAIN_AHEAD,
+
+    /** The chain lost final blocks. */
+    CHAIN_BEHIND;
 
     private static final String TRANSFER = "TRANSFER_";
     private static final String RECEIVED = "RECEIVED_";
@@ -52,7 +58,7 @@ public enum NoticeType {
         return name().toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    /** The types that a name means: one, or with {@code transfer} or {@code received} all of those; none if unknown. */
+    /** The types that a name means: one, or with {@code transfer}, {@code received} or {@code chain} all of those; none if unknown. */
     public static Set<NoticeType> named(String name) {
         Set<NoticeType> named = EnumSet.noneOf(NoticeType.class);
         for (NoticeType type : values()) {

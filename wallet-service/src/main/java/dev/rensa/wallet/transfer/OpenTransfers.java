@@ -39,17 +39,25 @@ final class OpenTransfers {
         return lanes.computeIfAbsent(sender, key -> new Lane());
     }
 
-    /** A sender's lane, if there is one. */
-    Optional<Lane> laneOf(PublicKey sender) {
-        return Optional.ofNullable(lanes.get(sender));
-    }
-
-    /** Senders that have transfers which are not final yet. */
+    /** Senders that have transfers which are not final yet, or whose lanes are in doubt. */
     List<PublicKey> busySenders() {
         return lanes.entrySet().stream()
-                .filter(lane -> !lane.getValue().isEmpty())
+                .filter(lane ->
+                        !lane.getValue().isEmpty() || lane.getValue().doubt().isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Senders whose lanes are in doubt. */
+    List<PublicKey> doubtedSenders() {
+        return lanes.entrySet().stream()
+                .filter(lane -> lane.getValue().doubt().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    int heldCount() {
+        return lanes.values().stream().mapToInt(Lane::heldCount).sum();
     }
 
     /** Forgets lanes that are empty and that nobody has paid from since; returns their senders. */

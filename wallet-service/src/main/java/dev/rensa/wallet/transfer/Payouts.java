@@ -73,7 +73,7 @@ public final class Payouts {
             return new Accepted(earlier.get(), true);
         }
         ledger.claim(List.of(request.from().key()));
-        List<Transfer> requested = ledger.requestAll(requests(request), view);
+        List<Transfer> requested = ledger.admission().request(request, view);
         Payout payout = new Payout(
                 ledger.nextId(),
                 request.network(),
@@ -87,13 +87,6 @@ public final class Payouts {
         ledger.commitPayout(store, payout, transitions(requested, payout, request.actor()));
         followUps.later(request.network(), requested);
         return new Accepted(payout, false);
-    }
-
-    private static List<TransferRequest> requests(PayoutRequest request) {
-        return request.orders().stream()
-                .map(order -> new TransferRequest(
-                        request.network(), request.from(), order, null, request.requestHash(), request.actor()))
-                .toList();
     }
 
     private static List<Transition> transitions(List<Transfer> requested, Payout payout, String actor) {

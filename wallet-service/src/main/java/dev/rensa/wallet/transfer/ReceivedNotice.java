@@ -6,16 +6,12 @@ import dev.rensa.wallet.received.ReceivedPayment;
  * A step of a received payment.
  *
  * @param payment as it stood after this step
+ * @param name see {@link Notice#name()}
  */
-public record ReceivedNotice(long sequence, long atMillis, ReceivedPayment payment) implements Notice {
+public record ReceivedNotice(long sequence, long atMillis, ReceivedPayment payment, String name) implements Notice {
 
     @Override
     public NoticeType type() {
         return NoticeType.of(payment.state());
-    }
-
-    @Override
-    public String name() {
-        return payment.id() + "-" + payment.version() + "-" + atMillis;
     }
 }

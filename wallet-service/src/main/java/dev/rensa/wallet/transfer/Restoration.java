@@ -5,8 +5,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -76,28 +78,35 @@ public final class Restoration {
      */
     public CompletionStage<Released> release(BlockHash network, Map<PublicKey, AccountView> views, String actor) {
         return writer.with(network, ledger -> {
-            List<Transfer> released = new ArrayList<>();
-            int held = 0;
-            for (Transfer transfer :
-                    ledger.open().stream().filter(Transfer::isHeld).toList()) {
-                AccountView view = views.get(transfer.sender());
-                if (view == null
-                        || ledger.unchecked().isUnsearched(transfer)
-                        || !tracker.hasFollowed(network, view)
-                        || ledger.lane(transfer.sender()).hasForeignPending(view)) {
-                    held++;
-                } else {
-                    ledger.lane(transfer.sender()).learn(view);
-                    released.add(ledger.step(
-                            transfer,
-                            transfer.released(ledger.now()),
-                            actor,
-                            "released: the original wallet is stopped and did not pay it"));
+            List<Transfer> held =
+                    ledger.open().stream().filter(Transfer::isHeld).toList();
+            Set<PublicKey> quiet = new HashSet<>();
+            views.forEach((sender, view) -> {
+                if (ledger.holds(sender) && isExplained(ledger, sender, view)) {
+                    quiet.add(sender);
                 }
+            });
+            List<Transfer> checked =
+                    held.stream().filter(each -> quiet.contains(each.sender())).toList();
+            ledger.recognition().refresh();
+            List<Transfer> released = new ArrayList<>();
+            for (Transfer transfer : ledger.recognition().adopt(ledger, checked)) {
+                released.add(ledger.step(
+                        transfer,
+                        transfer.released(ledger.now()),
+                        actor,
+                        "released: the original wallet is stopped and did not pay it"));
             }
             ledger.commit();
             followUps.later(network, released);
-            return new Released(released.size(), held);
+            return new Released(released.size(), (int)
+                    ledger.open().stream().filter(Transfer::isHeld).count());
         });
+    }
+
+    private static boolean isExplained(Ledger ledger, PublicKey sender, AccountView view) {
+        Lane lane = ledger.lane(sender);
+        ledger.recognition().learn(lane, sender, view);
+        return ledger.recognition().covers(view) && !lane.hasForeignPending(view);
     }
 }

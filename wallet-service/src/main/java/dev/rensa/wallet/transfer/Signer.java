@@ -1,11 +1,11 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.key.Wallets;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,24 +14,28 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Turns a transfer that has its nonce into the transaction that pays it. */
 public final class Signer {
 
-    private static final int AUXILIARY_RANDOMNESS_BYTES = 32;
-
     private final Wallets wallets;
-    private final SecureRandom random;
 
-    public Signer(Wallets wallets, SecureRandom random) {
+    public Signer(Wallets wallets) {
         this.wallets = wallets;
-        this.random = random;
     }
 
     /** Signs an order with the nonce of a transfer. */
     Transaction sign(Transfer transfer, Order order) {
-        byte[] auxiliary = new byte[AUXILIARY_RANDOMNESS_BYTES];
-        random.nextBytes(auxiliary);
         long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer needs a nonce before it is signed");
-        TransferBody body = order.toBody(Genesis.networkId(transfer.network()), transfer.sender(), nonce);
+        return sign(transfer, order.toBody(Genesis.networkId(transfer.network()), transfer.sender(), nonce));
+    }
+
+    /** Whether a transaction was signed for the request of a transfer, with whatever nonce, fee and expiry. */
+    boolean isSignedFor(Transfer transfer, Transaction transaction) {
+        return sign(transfer, transaction.body()).equals(transaction);
+    }
+
+    private Transaction sign(Transfer transfer, TransferBody body) {
+        Hash mark = Objects.requireNonNullElseGet(
+                transfer.mark(), () -> Marks.of(transfer.wallet(), transfer.idempotencyKey(), transfer.id()));
         try (PrivateKey key = wallets.signingKey(transfer.wallet(), transfer.account(), transfer.sender())) {
-            return body.sign(key, transfer.network(), auxiliary);
+            return body.sign(key, transfer.network(), mark.toBytes());
         }
     }
 

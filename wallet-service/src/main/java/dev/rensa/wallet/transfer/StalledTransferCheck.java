@@ -52,8 +52,20 @@ final class StalledTransferCheck {
      * Checks every lane with open transfers. A lane that fails is retried in the next round and does not affect the
      * others.
      */
-    void lookAfter(Network network, ChainReader chain, ChainFollower follower) {
+    void lookAfterAll(Network network, ChainReader chain, ChainFollower follower) {
         List<PublicKey> senders = WriterReplies.await(writer.with(network.hash(), Ledger::busySenders));
+        lookAfter(network, chain, follower, senders);
+        Set<TransferId> open = WriterReplies.await(writer.with(network.hash(), Ledger::openIds));
+        displacedAt.keySet().retainAll(open);
+        gapFiller.retain(senders, open);
+    }
+
+    /** Checks only the lanes that are in doubt, whose transfers should not wait for the next check of all. */
+    void lookAfterDoubted(Network network, ChainReader chain, ChainFollower follower) {
+        lookAfter(network, chain, follower, WriterReplies.await(writer.with(network.hash(), Ledger::doubtedSenders)));
+    }
+
+    private void lookAfter(Network network, ChainReader chain, ChainFollower follower, List<PublicKey> senders) {
         int unanswered = 0;
         for (PublicKey sender : senders) {
             heartbeat.beat();
@@ -72,9 +84,6 @@ final class StalledTransferCheck {
                 failures.log("could not check the transfers of " + sender + "; retrying in the next round", e);
             }
         }
-        Set<TransferId> open = WriterReplies.await(writer.with(network.hash(), Ledger::openIds));
-        displacedAt.keySet().retainAll(open);
-        gapFiller.retain(senders, open);
     }
 
     private void lookAfter(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
@@ -82,7 +91,10 @@ final class StalledTransferCheck {
         List<Transfer> displaced = new ArrayList<>();
         broadcaster.accept(WriterReplies.await(
                 writer.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
-        unblock(network, chain, sender, view);
+        // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
+        if (follower.missingBlocks() == 0 && view.height() >= follower.height()) {
+            unblock(network, chain, sender, view);
+        }
         displaced.forEach(transfer -> conclude(network, chain, transfer));
     }
 
@@ -113,6 +125,9 @@ final class StalledTransferCheck {
     }
 
     private static void conclude(Ledger ledger, Transfer transfer, Optional<MinedPosition> place) {
+        if (!isUnpaid(ledger, transfer)) {
+            return;
+        }
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
             BlockEntry.mined(ledger, transfer, place.get().transaction(), found.height(), found.hash());
@@ -136,15 +151,22 @@ final class StalledTransferCheck {
     private List<Transfer> lane(
             Ledger ledger, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
         Lane lane = ledger.lane(sender);
-        lane.learn(view);
-        List<Transfer> deliver = new ArrayList<>(ledger.sign(lane.reserved()));
+        if (!ledger.holds(sender)) {
+            return List.of();
+        }
+        Recognition recognition = ledger.recognition();
+        recognition.learn(lane, sender, view);
+        if (view.height() >= follower.height()) {
+            lane.doubt().ifPresent(doubt -> doubt.check(ledger, sender, view));
+        }
+        List<Transfer> deliver = new ArrayList<>(ledger.sign(recognition.adopt(ledger, lane.reserved())));
+        List<Transfer> held = recognition.adopt(
+                ledger, lane.waiting().stream().filter(Transfer::isHeld).toList());
         deliver.addAll(ledger.advance(lane.waiting()));
         // Chain state is used only after the wallet has processed the block that it refers to.
-        if (follower.hasFollowed(view.height(), view.block())) {
+        if (lane.isCertain() && follower.hasFollowed(view.height(), view.block())) {
             lane.underWay().forEach(transfer -> endDead(ledger, transfer, view, displaced));
-            lane.waiting().stream()
-                    .filter(transfer -> transfer.isHeld() && !ledger.unchecked().isUnsearched(transfer))
-                    .forEach(transfer -> endUnpaid(ledger, transfer, view));
+            held.forEach(transfer -> endUnpaid(ledger, transfer, view));
             ledger.commit();
         }
         for (Transfer transfer : lane.underWay()) {
@@ -178,13 +200,13 @@ final class StalledTransferCheck {
     /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
     private void endDead(Ledger ledger, Transfer transfer, AccountView view, List<Transfer> displaced) {
         Long nonce = transfer.nonce();
-        long validUntil = transfer.order().validUntil();
+        long validUntil = transfer.validUntil();
         if (nonce == null) {
             return;
         }
         if (nonce >= view.nextNonce()) {
             displacedAt.remove(transfer.id());
-            if (validUntil != 0 && view.height() >= validUntil + confirmations) {
+            if (isExpired(ledger, transfer, view)) {
                 ledger.end(
                         transfer,
                         TransferState.EXPIRED,
@@ -194,7 +216,7 @@ final class StalledTransferCheck {
             return;
         }
         long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
-        if (view.height() - since + 1 >= confirmations) {
+        if (view.height() - since + 1 >= confirmations && ledger.recognition().covers(since)) {
             displaced.add(transfer);
         }
     }
@@ -202,7 +224,7 @@ final class StalledTransferCheck {
     /** Held, and the chain passed the last height at which anybody could have paid it. */
     private void endUnpaid(Ledger ledger, Transfer held, AccountView view) {
         long validUntil = held.order().validUntil();
-        if (validUntil != 0 && view.height() >= validUntil + confirmations) {
+        if (isExpired(ledger, held, view)) {
             ledger.end(
                     held,
                     TransferState.EXPIRED,
@@ -210,5 +232,19 @@ final class StalledTransferCheck {
                     "it was restored from a backup, was valid up to height " + validUntil
                             + ", and no block up to height " + view.height() + " pays it");
         }
+    }
+
+    private boolean isExpired(Ledger ledger, Transfer transfer, AccountView view) {
+        long validUntil = transfer.validUntil();
+        return validUntil != 0
+                && view.height() - confirmations >= validUntil
+                && ledger.recognition().covers(validUntil)
+                && isUnpaid(ledger, transfer);
+    }
+
+    /** A transfer ends unpaid only if no unknown transaction was signed for it. Otherwise it gets that transaction. */
+    private static boolean isUnpaid(Ledger ledger, Transfer transfer) {
+        ledger.recognition().refresh();
+        return !ledger.recognition().adopt(ledger, List.of(transfer)).isEmpty();
     }
 }

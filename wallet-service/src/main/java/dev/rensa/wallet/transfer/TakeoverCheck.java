@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks transfers against the chain after a takeover from another replica. That replica may have missed the latest
- * blocks or a reorganisation. Not thread-safe.
+ * Checks transfers against the chain after a takeover from another replica, which may have missed the latest blocks or
+ * a reorganisation. It also finds the blocks of recognised transactions. Not thread-safe.
  */
 final class TakeoverCheck {
 
@@ -43,7 +43,7 @@ final class TakeoverCheck {
                 continue;
             }
             WriterReplies.await(writer.with(network.hash(), ledger -> {
-                enter(ledger, transfer, place);
+                enter(ledger, transfer, place, follower);
                 ledger.unchecked().remove(transfer);
                 ledger.commit();
                 return true;
@@ -69,7 +69,7 @@ final class TakeoverCheck {
         }
     }
 
-    private static void enter(Ledger ledger, Transfer seen, Optional<MinedPosition> place) {
+    private static void enter(Ledger ledger, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
         Transfer current = ledger.current(seen.id());
         if (current == null || current.version() != seen.version()) {
             return;
@@ -80,7 +80,10 @@ final class TakeoverCheck {
         }
         if (current.state().isUnderWay() && place.isPresent()) {
             Node.BlockPosition position = place.get().position();
-            BlockEntry.mined(ledger, current, place.get().transaction(), position.height(), position.hash());
+            current = BlockEntry.mined(ledger, current, place.get().transaction(), position.height(), position.hash());
+        }
+        if (current.state() == TransferState.MINED) {
+            BlockEntry.settle(ledger, current, follower.height(), follower.confirmations());
         }
     }
 }

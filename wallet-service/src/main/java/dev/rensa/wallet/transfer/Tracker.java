@@ -1,9 +1,8 @@
 package dev.rensa.wallet.transfer;
 
-import dev.rensa.protocol.api.AccountView;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.ChainReader;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -25,14 +24,14 @@ public final class Tracker {
 
     private final Nodes nodes;
     private final TransferStore store;
+    private final ReconciliationStore reconciliationStore;
     private final ReceivedStore received;
     private final TransferWriter writer;
     private final Clock clock;
     private final Settings settings;
     private final Consumer<List<Transfer>> broadcaster;
     private final Heartbeat heartbeat;
-    private final HeldSearch search;
-    private final FailureLog heldFailures = new FailureLog(HeldSearch.class);
+
     private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
 
     /** Held while a round is under way. */
@@ -43,6 +42,7 @@ public final class Tracker {
     private @Nullable HistorySearch history;
     private long caredAtMillis;
     private volatile long height = -1;
+    private volatile Reconciliation reconciliation = Reconciliation.NONE;
 
     /**
      * Makes a tracker; {@link #round()} drives it.
@@ -52,6 +52,7 @@ public final class Tracker {
     public Tracker(
             Nodes nodes,
             TransferStore store,
+            ReconciliationStore reconciliationStore,
             ReceivedStore received,
             TransferWriter writer,
             Clock clock,
@@ -59,13 +60,13 @@ public final class Tracker {
             Consumer<List<Transfer>> broadcaster) {
         this.nodes = nodes;
         this.store = store;
+        this.reconciliationStore = reconciliationStore;
         this.received = received;
         this.writer = writer;
         this.clock = clock;
         this.settings = settings;
         this.broadcaster = broadcaster;
         this.heartbeat = new Heartbeat(clock);
-        this.search = new HeldSearch(writer, store, heartbeat);
     }
 
     /**
@@ -134,21 +135,37 @@ public final class Tracker {
 
     private void look(Network network, ChainReader chain) {
         ChainFollower current = followerOf(network);
-        boolean onChain = current.follow(chain);
+        boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
+        boolean onChain = current.follow(chain, allNodesAnswer);
         height = current.height();
-        if (!onChain) {
-            return;
+        if (onChain) {
+            lookAfterTransfers(network, chain, current);
         }
-        if (writer.isShared()) {
-            new TakeoverCheck(writer, heartbeat).compare(network, chain, current);
-            searchForHeld(network, chain, current);
+        long missing = current.missingBlocks();
+        reconciliation = WriterReplies.await(writer.with(network.hash(), ledger -> {
+            ledger.recognition().refresh();
+            return new Reconciliation(
+                    ledger.heldCount(), missing, ledger.recognition().lastDivergence());
+        }));
+        if (onChain) {
+            searchHistory(network, chain, current);
         }
+    }
+
+    private void lookAfterTransfers(Network network, ChainReader chain, ChainFollower current) {
+        new TakeoverCheck(writer, heartbeat).compare(network, chain, current);
         long now = clock.millis();
         if (now - caredAtMillis >= settings.resubmitInterval().toMillis()) {
             caredAtMillis = now;
-            stalledCheckOf(network).lookAfter(network, chain, current);
+            stalledCheckOf(network).lookAfterAll(network, chain, current);
+        } else {
+            stalledCheckOf(network).lookAfterDoubted(network, chain, current);
         }
-        searchHistory(network, chain, current);
+    }
+
+    /** How far this process and the chain agree. Thread-safe. */
+    public Reconciliation reconciliation() {
+        return reconciliation;
     }
 
     /** Height up to which transfer states reflect the chain; -1 before the first round. Thread-safe. */
@@ -156,17 +173,17 @@ public final class Tracker {
         return height;
     }
 
-    /** Whether this process has looked through the chain up to that block. Safe for every thread. */
-    boolean hasFollowed(BlockHash network, AccountView view) {
-        ChainFollower current = follower;
-        return current != null && current.network().equals(network) && current.hasFollowed(view.height(), view.block());
-    }
-
     private ChainFollower followerOf(Network network) {
         ChainFollower current = follower;
         if (current == null || !current.network().equals(network.hash())) {
             current = new ChainFollower(
-                    network, store, received, writer, network.confirmations(settings.confirmations()), heartbeat);
+                    network,
+                    store,
+                    reconciliationStore,
+                    received,
+                    writer,
+                    network.confirmations(settings.confirmations()),
+                    heartbeat);
             // Following resumes from the stored blocks, which may differ from those that the lanes in memory were
             // tracked on.
             WriterReplies.await(writer.with(network.hash(), ledger -> {
@@ -178,14 +195,6 @@ public final class Tracker {
             history = null;
         }
         return current;
-    }
-
-    private void searchForHeld(Network network, ChainReader chain, ChainFollower current) {
-        try {
-            search.goOn(network.hash(), chain, current);
-        } catch (UnknownHistoryException e) {
-            heldFailures.log("restored transfers remain on hold: " + e.getMessage());
-        }
     }
 
     /** Runs last and handles its own failures, so that an unreadable old block stops no payment. */

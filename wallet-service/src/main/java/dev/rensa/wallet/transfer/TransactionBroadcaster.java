@@ -6,7 +6,9 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.SubmissionRefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
      * load, batching reduces the cost for nodes, wallet and database. The block interval is a hundred times longer.
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /** The reason of a transfer whose submission failed without a reason of a node. */
+    private static final String NODES_FAILED = "nodes-failed";
 
     /** Rejections that are permanent. */
     private static final Set<String> FOR_EVER = EnumSet.of(
@@ -62,6 +68,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private final Consumer<Report> reports;
     private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
     private final WorkLoop loop;
+    private final FailureLog failures = new FailureLog(TransactionBroadcaster.class);
 
     /** Owned by the broadcaster thread. */
     private long submittedNanos = System.nanoTime() - GATHER_NANOS;
@@ -125,10 +132,35 @@ public final class TransactionBroadcaster implements AutoCloseable {
         }
         List<Transaction> transactions =
                 transfers.stream().map(Transfer::transaction).toList();
-        List<BatchView> answers = nodes.askSeveral(node -> node.submit(transactions));
+        AtomicReference<@Nullable NodeUnavailableException> failure = new AtomicReference<>();
+        List<BatchView> answers = nodes.askSeveral(node -> {
+            try {
+                return node.submit(transactions);
+            } catch (NodeUnavailableException e) {
+                failure.updateAndGet(other -> other instanceof SubmissionRefusedException ? other : e);
+                throw e;
+            }
+        });
+        NodeUnavailableException why = failure.get();
         if (!answers.isEmpty()) {
             reports.accept(report(transfers, answers));
+        } else if (why != null) {
+            reports.accept(report(transfers, why));
         }
+    }
+
+    /** No node looked at the transactions, so none of them is refused for ever. */
+    private Report report(List<Transfer> transfers, NodeUnavailableException why) {
+        String code = why instanceof SubmissionRefusedException refusal ? refusal.code() : NODES_FAILED;
+        String detail = String.valueOf(why.getMessage());
+        failures.log("no node took " + transfers.size() + " transactions: " + detail);
+        return new Report(
+                transfers.getFirst().network(),
+                0,
+                List.of(),
+                transfers.stream()
+                        .map(each -> new Refusal(each, code, detail, false))
+                        .toList());
     }
 
     /** A transfer counts as submitted if at least one node accepted it. */
@@ -178,5 +210,15 @@ public final class TransactionBroadcaster implements AutoCloseable {
      *
      * @param permanent whether the rejection is permanent
      */
-    public record Refusal(Transfer transfer, String code, String detail, boolean permanent) {}
+    public record Refusal(Transfer transfer, String code, String detail, boolean permanent) {
+
+        /** The length of the column for reason codes. */
+        private static final int MAX_CODE_LENGTH = 64;
+
+        /** A node's words are input from outside, and must not fail the commit of other transfers. */
+        public Refusal {
+            code = code.substring(0, Math.min(code.length(), MAX_CODE_LENGTH)).replace('\0', ' ');
+            detail = String.valueOf(detail).replace('\0', ' ');
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.Account;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
  * @param idempotencyKey the client's key, if any
  * @param requestHash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
+ * @param mark the auxiliary randomness of its signatures, see {@link Marks}; null if it was accepted by a version that
+ *     signed with fresh randomness
  * @param version steps so far, from 0
  * @param nonce from RESERVED on
  * @param transaction from SIGNED on: the one that is submitted to the nodes, or that was mined
@@ -37,6 +40,7 @@ public record Transfer(
         Order order,
         @Nullable String idempotencyKey,
         String requestHash,
+        @Nullable Hash mark,
         long createdAtMillis,
         TransferState state,
         int version,
@@ -59,11 +63,19 @@ public record Transfer(
     /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */
     public static final String RESTORED = "restored";
 
+    /** Reason of one that waits because the nodes and the database disagree about its account. */
+    public static final String RECONCILING = "reconciling";
+
     /** Reason of one that was open when its network was reset. */
     public static final String NETWORK_RESET = "network-reset";
 
     /** Creates a transfer from a request. */
     static Transfer requested(TransferId id, TransferRequest request, String kind, long now) {
+        return requested(id, request, Marks.of(request.from().wallet(), request.idempotencyKey(), id), kind, now);
+    }
+
+    /** The same with a mark that does not follow from the request alone. */
+    static Transfer requested(TransferId id, TransferRequest request, @Nullable Hash mark, String kind, long now) {
         return new Transfer(
                 id,
                 request.network(),
@@ -74,6 +86,7 @@ public record Transfer(
                 request.order(),
                 request.idempotencyKey(),
                 request.requestHash(),
+                mark,
                 now,
                 TransferState.REQUESTED,
                 0,
@@ -99,6 +112,7 @@ public record Transfer(
                         idempotencyKey,
                         requestHash,
                         Transition.CLIENT),
+                mark,
                 kind,
                 createdAtMillis);
     }
@@ -159,9 +173,18 @@ public record Transfer(
         return state == TransferState.REQUESTED && RESTORED.equals(reasonCode);
     }
 
-    /** No longer held. */
+    /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */
+    long validUntil() {
+        long last = order.validUntil();
+        for (Transaction each : transactions()) {
+            last = last == 0 || each.validUntil() == 0 ? 0 : Math.max(last, each.validUntil());
+        }
+        return last;
+    }
+
+    /** Waiting for a nonce, and not held. */
     Transfer released(long now) {
-        return copy(TransferState.REQUESTED, version + 1, now, null, null, former, null, null, null, null);
+        return copy(TransferState.REQUESTED, version + 1, now, null, null, transactions(), null, null, null, null);
     }
 
     Transfer reserved(long reservedNonce, long now) {
@@ -170,7 +193,17 @@ public record Transfer(
 
     /** Signed, for the first time or with another transaction in the place of the current one. */
     Transfer signed(Transaction signed, long now) {
-        return copy(TransferState.SIGNED, version + 1, now, nonce, signed, superseding(signed), null, null, null, null);
+        return copy(
+                TransferState.SIGNED,
+                version + 1,
+                now,
+                signed.nonce(),
+                signed,
+                superseding(signed),
+                null,
+                null,
+                null,
+                null);
     }
 
     Transfer submitted(long now) {
@@ -235,6 +268,7 @@ public record Transfer(
                 order,
                 idempotencyKey,
                 requestHash,
+                mark,
                 createdAtMillis,
                 nextState,
                 nextVersion,

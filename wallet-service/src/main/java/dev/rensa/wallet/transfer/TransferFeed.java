@@ -19,7 +19,7 @@ public interface TransferFeed {
      *
      * @param wallet of this wallet alone
      * @param transfer of this transfer alone
-     * @param types of one of these alone; all if empty
+     * @param types of one of these alone; if empty, all about transfers and received payments
      */
     record Filter(@Nullable WalletId wallet, @Nullable TransferId transfer, Set<NoticeType> types) {
 
@@ -42,6 +42,9 @@ public interface TransferFeed {
 
     /** The epoch of the log. It changes when a backup is restored, because sequence numbers are then reused. */
     long epoch();
+
+    /** The time of an event in milliseconds since 1970-01-01 UTC; 0 if there is no event of this number. */
+    long timeOf(long sequence);
 
     /**
      * Returns the matching events after a sequence number.

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An event of a transfer, with the transfer's immutable fields.
  *
  * @param sequence its sequence number, from 1
+ * @param name see {@link Notice#name()}
  */
 public record TransferNotice(
         long sequence,
@@ -19,7 +20,8 @@ public record TransferNotice(
         PublicKey sender,
         String kind,
         Order order,
-        @Nullable String idempotencyKey)
+        @Nullable String idempotencyKey,
+        String name)
         implements Notice {
 
     @Override
@@ -30,10 +32,5 @@ public record TransferNotice(
     @Override
     public long atMillis() {
         return event.atMillis();
-    }
-
-    @Override
-    public String name() {
-        return event.transfer() + "-" + event.version() + "-" + event.atMillis();
     }
 }

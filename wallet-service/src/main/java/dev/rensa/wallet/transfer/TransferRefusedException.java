@@ -26,6 +26,9 @@ public final class TransferRefusedException extends RuntimeException {
     /** Its approval was refused before the transfer was accepted. */
     public static final String NOT_APPROVED = "decided";
 
+    /** The wallet is still comparing the account with the chain. */
+    public static final String BUSY = "busy";
+
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -34,6 +37,14 @@ public final class TransferRefusedException extends RuntimeException {
     TransferRefusedException(String code, String message) {
         super(message);
         this.code = code;
+    }
+
+    /** The answer depends on transactions that the wallet has not examined yet. */
+    static TransferRefusedException reconciling() {
+        return new TransferRefusedException(
+                BUSY,
+                "the wallet is comparing this account with the chain, which may have paid this request already: "
+                        + "repeat the request later");
     }
 
     /** The problem's code. */

@@ -41,7 +41,7 @@ public interface TransferStore {
      * blocks are undone.
      *
      * @param forkHeight of the highest block that stays; {@link #CHAIN_RESET} if the network did
-     * @param connected 1 to 50
+     * @param connected up to 50; none if the chain ends at the fork
      * @param bestWork most cumulative work ever seen of this network
      */
     void recordBlocks(
@@ -51,6 +51,7 @@ public interface TransferStore {
             List<FollowedBlock> connected,
             BigInteger bestWork,
             Income income,
+            Findings findings,
             List<Transition> transitions);
 
     /**
@@ -103,9 +104,6 @@ public interface TransferStore {
 
     /** The followed blocks of a network, ascending. */
     List<FollowedBlock> followed(BlockHash network);
-
-    /** Height after which blocks may pay transfers that a backup held; 0 where nothing was restored. */
-    long heldFrom(BlockHash network);
 
     /** Most work ever seen of a network, zero when it is new. */
     BigInteger bestWork(BlockHash network);

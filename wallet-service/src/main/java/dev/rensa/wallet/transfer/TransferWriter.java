@@ -49,6 +49,7 @@ public final class TransferWriter implements AutoCloseable {
     private static final int RENEWALS_A_LEASE = 5;
 
     private final TransferStore store;
+    private final ReconciliationStore reconciliation;
     private final LaneStore lanes;
     private final Duration lease;
     private final Signer signer;
@@ -83,6 +84,7 @@ public final class TransferWriter implements AutoCloseable {
      */
     public TransferWriter(
             TransferStore store,
+            ReconciliationStore reconciliation,
             LaneStore lanes,
             Duration lease,
             Signer signer,
@@ -90,6 +92,7 @@ public final class TransferWriter implements AutoCloseable {
             Clock clock,
             Consumer<List<Transfer>> broadcaster) {
         this.store = store;
+        this.reconciliation = reconciliation;
         this.lanes = lanes;
         this.lease = lease;
         this.signer = signer;
@@ -303,7 +306,14 @@ public final class TransferWriter implements AutoCloseable {
             ReplicaId fresh = ReplicaId.fresh();
             replica = fresh;
             current = Ledger.load(
-                    network, store, HeldLanes.join(network, lanes, fresh, lease), signer, ids, clock, outcomeCounts);
+                    network,
+                    store,
+                    reconciliation,
+                    HeldLanes.join(network, lanes, fresh, lease),
+                    signer,
+                    ids,
+                    clock,
+                    outcomeCounts);
             ledger = current;
         }
         return current;
@@ -364,7 +374,7 @@ public final class TransferWriter implements AutoCloseable {
             throw new TransferRefusedException(
                     TransferRefusedException.NOT_APPROVED, "this transfer was refused meanwhile");
         }
-        Transfer transfer = current.request(request, accept.view());
+        Transfer transfer = current.admission().request(request, accept.view());
         requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));
         named.add(transfer);
         return new Acceptance(transfer, false);

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param superseded the transaction that another one stands in for from now on; it may be mined all the same
  * @param approval id of the approval that becomes the transfer with this step, if one does
  * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
+ * @param recognises whether the transaction was stored as unknown until this step
  */
 public record Transition(
         Transfer after,
@@ -18,7 +19,8 @@ public record Transition(
         String cause,
         @Nullable Transaction superseded,
         @Nullable String approval,
-        boolean keepsTransaction) {
+        boolean keepsTransaction,
+        boolean recognises) {
 
     /** The wallet itself: its lanes, its rounds, or what it saw of nodes and chain. */
     public static final String WALLET = "wallet";
@@ -29,7 +31,7 @@ public record Transition(
     /** Creates a step that may change every column. */
     public Transition(
             Transfer after, String actor, String cause, @Nullable Transaction superseded, @Nullable String approval) {
-        this(after, actor, cause, superseded, approval, false);
+        this(after, actor, cause, superseded, approval, false, false);
     }
 
     /** Creates a step without an approval. Only the first step of an approved transfer has one. */

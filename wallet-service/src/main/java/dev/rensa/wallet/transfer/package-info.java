@@ -16,6 +16,20 @@
 /// **A final transfer can be reopened.** After a reorganisation deeper than the configured confirmations, the
 /// wallet returns the transfer to `submitted` and submits the same bytes again.
 ///
+/// **The chain is the truth, because the database can go back.** A signature's auxiliary randomness is the mark of
+/// its request (`Marks`). Signing a transaction's body again therefore shows whether it was signed for that request.
+/// Nobody can test this without the key. BIP-340 is safe with any auxiliary value; fresh values would only add
+/// protection against side channels. Mined transactions of paying accounts that no transfer has are stored as unknown,
+/// together with their blocks. A transfer is compared with them before it gets a nonce and before it ends unpaid
+/// (`Recognition`).
+///
+/// **A lane assigns no nonce while a used nonce is unexplained** (`Doubt`). It waits until these transactions are in
+/// stored blocks. The mempool is not searched instead, because its content differs between nodes and is not final.
+/// Without unknown transactions all this costs one hash per transfer and one query per lane.
+///
+/// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
+/// a later transfer nor a gap filler takes its nonce meanwhile.
+///
 /// **One transfer can have several transactions with the same nonce.** Raising the fee or cancelling signs a
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block
 /// may contain any of them.
@@ -24,7 +38,7 @@
 /// exists. Each of its transactions first extends the row's expiry and so holds the row's lock. After another
 /// replica has removed the row, the next transaction of the first one finds no row and ends. The accounts that
 /// it served are released by a foreign key. This costs one statement per commit, and only the database's clock
-/// counts.
+/// counts. The same statement counts the replica's commits, so a replica notices when a failover loses some.
 ///
 /// **Requests for an account that another replica serves are stored, not forwarded.** Any replica checks the
 /// request, stores it as `requested` and responds. The serving replica finds it within 200 ms. Two replicas may

@@ -202,7 +202,9 @@ public final class Dispatcher {
     }
 
     private String send(Webhook webhook, WebhookSecret secret, Delivery delivery) throws InterruptedException {
-        Optional<Notice> notice = feed.after(delivery.sequence() - 1, TransferFeed.Filter.ALL, 1).notices().stream()
+        // The account of a received payment may have moved to another wallet since the delivery was planned.
+        TransferFeed.Filter anyWallet = new TransferFeed.Filter(null, null, webhook.types());
+        Optional<Notice> notice = feed.after(delivery.sequence() - 1, anyWallet, 1).notices().stream()
                 .filter(each -> each.sequence() == delivery.sequence())
                 .findFirst();
         return notice.isEmpty()

@@ -9,14 +9,23 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.mnemonic.AccountPath;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.FakeReceiver;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import jakarta.inject.Inject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +36,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -52,6 +63,9 @@ class EventsApiTest {
 
     FakeChain chain;
 
+    @Inject
+    MeterRegistry registry;
+
     @TestHTTPResource("/")
     URI base;
 
@@ -61,6 +75,38 @@ class EventsApiTest {
     @BeforeEach
     void waitForNodes() {
         until(() -> when().get("/status").path("ready"));
+    }
+
+    @Test
+    void shouldFindALaterAccountOfImportedWordsAndReportThatSomebodyElsePaysFromIt() throws Exception {
+        try (Mnemonic words = Mnemonic.generate(new SecureRandom(), 12);
+                PrivateKey second = AccountPath.derive(words.toSeed(""), 1)) {
+            chain.fund(second.publicKey(), 50);
+            String wallet = given().contentType("application/json")
+                    .body(Map.of("label", "again", "mnemonic", words.words()))
+                    .post("/wallets")
+                    .path("id");
+            until(() -> when().get("/wallets/" + wallet).<Integer>path("balance") == 50);
+
+            Transaction foreign = TransferBody.of(
+                            Genesis.networkId(chain.network()),
+                            second.publicKey(),
+                            0,
+                            PublicKey.fromHex("33".repeat(32)),
+                            Amount.ofMon(1))
+                    .sign(second, chain.network(), new byte[32]);
+            chain.submit(List.of(foreign));
+            chain.mine();
+
+            String id = foreign.id().toHex();
+            assertThat(listen("/events?after=0&types=chain", null, line -> line.contains(id)))
+                    .contains("event:chain")
+                    .anyMatch(line -> line.contains("\"type\":\"chain.ahead\""));
+            until(() -> String.valueOf(when().get("/status").<Object>path("reconciliation.lastDivergence.detail"))
+                    .contains(id));
+            assertThat(registry.get("rensa.wallet.chain.diverged").gauge().value())
+                    .isPositive();
+        }
     }
 
     @Test

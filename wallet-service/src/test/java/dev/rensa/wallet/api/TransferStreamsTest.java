@@ -36,6 +36,10 @@ class TransferStreamsTest {
 
     private final AtomicLong epoch = new AtomicLong(EPOCH);
     private final AtomicLong last = new AtomicLong(1000);
+
+    /** The time of every event. */
+    private final AtomicLong time = new AtomicLong();
+
     private final AtomicInteger pages = new AtomicInteger();
     private final TransferStreams streams = new TransferStreams(new NumberedFeed(), 50);
 
@@ -177,6 +181,30 @@ class TransferStreamsTest {
                 .containsExactly((EPOCH + 1) + "-501", (EPOCH + 1) + "-502");
     }
 
+    @Test
+    void shouldTellOfAGapWhenOtherEventsHaveTheNumbersThatAListenerSaw() {
+        time.set(5000);
+        var open = listen(990L, 1000);
+        await(() -> notices(open).size() == 10);
+        EventPosition seen = EventPosition.of(open.getItems().get(10).place().toString());
+
+        time.set(6000);
+        var returning = listen(seen, 1000);
+
+        await(() -> !returning.getItems().isEmpty());
+        assertThat(returning.getItems().getFirst().gap()).isTrue();
+        await(() -> List.copyOf(open.getItems()).stream().anyMatch(TransferStreams.Line::gap));
+    }
+
+    @Test
+    void shouldContinueAfterAnIdThatHasOnlyTheEpoch() {
+        time.set(5000);
+
+        var listener = listen(EventPosition.of(EPOCH + "-990"), 1000);
+
+        await(() -> notices(listener).size() == 10);
+    }
+
     private AssertSubscriber<TransferStreams.Line> listen(@Nullable Long after, long takes) {
         return listen(after, takes, SHOP);
     }
@@ -224,6 +252,11 @@ class TransferStreamsTest {
         }
 
         @Override
+        public long timeOf(long sequence) {
+            return sequence > last.get() ? 0 : time.get();
+        }
+
+        @Override
         public Page after(long sequence, Filter filter, int limit) {
             long upTo = Math.min(last.get(), sequence + limit);
             if (upTo > sequence) {
@@ -231,22 +264,23 @@ class TransferStreamsTest {
             }
             return new Page(
                     LongStream.rangeClosed(sequence + 1, upTo)
-                            .<Notice>mapToObj(TransferStreamsTest::notice)
+                            .<Notice>mapToObj(TransferStreamsTest.this::notice)
                             .toList(),
                     Math.max(sequence, upTo));
         }
     }
 
-    private static TransferNotice notice(long sequence) {
+    private TransferNotice notice(long sequence) {
         return new TransferNotice(
                 sequence,
-                new TransferEvent(new TransferId("id"), 1, 1, TransferState.SIGNED, "wallet", "signed"),
+                new TransferEvent(new TransferId("id"), 1, time.get(), TransferState.SIGNED, "wallet", "signed"),
                 BlockHash.fromHex("22".repeat(32)),
                 new WalletId("w"),
                 0,
                 KEY,
                 "payment",
                 Order.of(KEY, Amount.ofMon(1)),
-                null);
+                null,
+                "name");
     }
 }

@@ -52,6 +52,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -66,7 +67,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
-    private static final Set<String> MAY_BE_EMPTY = Set.of("webhook_delivery", "former_transaction", "received_search");
+    private static final Set<String> MAY_BE_EMPTY =
+            Set.of("webhook_delivery", "former_transaction", "received_search", "unknown_transaction", "divergence");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));
     static final String PASSPHRASE = "correct horse battery staple";
@@ -163,7 +165,7 @@ class BackupStoryTest {
         assertThat(next.store().history(unsigned.id()))
                 .extracting(TransferEvent::cause)
                 .anyMatch(cause -> cause.startsWith("restored from a backup"))
-                .anyMatch(cause -> cause.contains("signed by another wallet of the same keys"));
+                .anyMatch(cause -> cause.contains("which the database did not know"));
         assertSequenceIsWhole();
     }
 
@@ -176,7 +178,7 @@ class BackupStoryTest {
         byte[] file = former.backup(PASSPHRASE);
         former.close();
         chain.loseMempool();
-        assertThat(chain.submit(List.of(signedElsewhere(order(11, 0), 0))).rejected())
+        assertThat(chain.submit(List.of(signedElsewhere(unsigned, 0))).rejected())
                 .isZero();
         chain.mine();
 
@@ -188,14 +190,18 @@ class BackupStoryTest {
         next.runUntil(() -> next.isIn(later, TransferState.FINAL));
     }
 
-    private Transaction signedElsewhere(Order order, long nonce) {
+    private Transaction signedElsewhere(Transfer transfer, long nonce) {
+        Order order = transfer.order();
         PrivateKey key = former.wallets().signingKey(payer.wallet(), payer.index(), payer.key());
         return TransferBody.of(
                         Genesis.networkId(chain.network()), payer.key(), nonce, order.recipient(), order.amount())
                 .withFee(order.fee())
                 .withValidUntil(order.validUntil())
                 .withMemo(order.memo())
-                .sign(key, chain.network(), new byte[32]);
+                .sign(
+                        key,
+                        chain.network(),
+                        Objects.requireNonNull(transfer.mark()).toBytes());
     }
 
     @Test
@@ -390,7 +396,7 @@ class BackupStoryTest {
 
     private void assertSequenceIsWhole() {
         TransferFeed feed = new JdbcTransferFeed(next.database());
-        assertThat(feed.after(0, TransferFeed.Filter.ALL, 1000).notices())
+        assertThat(next.events(NoticeType.values()))
                 .extracting(Notice::sequence)
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, feed.last()).boxed().toList());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Rows {
 
     /** Columns that say that a wallet was restored. */
-    private static final Set<String> NOTES = Set.of("epoch", "held_from", "restored");
+    private static final Set<String> NOTES = Set.of("epoch", "last_timed", "restored");
 
     private Rows() {}
 

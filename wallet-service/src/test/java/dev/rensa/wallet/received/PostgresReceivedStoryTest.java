@@ -14,9 +14,7 @@ import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.TransferFeed;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +63,7 @@ class PostgresReceivedStoryTest extends ReceivedStoryTest {
 
     private static void pay(WalletBench bench, FakeChain chain, Account from, long mon) {
         bench.pay(from, WATCHED, mon, "pay " + mon).join();
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> chain.mempoolSize() == 1);
+        bench.lookUntil(() -> chain.mempoolSize() == 1);
         chain.mine();
     }
 

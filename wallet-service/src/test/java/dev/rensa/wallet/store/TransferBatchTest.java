@@ -92,7 +92,8 @@ class TransferBatchTest {
 
     private static List<Transition> steps(IntFunction<Transfer> after) {
         return IntStream.range(0, TRANSFERS)
-                .mapToObj(number -> new Transition(after.apply(number), Transition.WALLET, "test", null, null, true))
+                .mapToObj(number ->
+                        new Transition(after.apply(number), Transition.WALLET, "test", null, null, true, false))
                 .toList();
     }
 
@@ -107,6 +108,7 @@ class TransferBatchTest {
                 Order.of(KEY, Amount.ofMon(1)),
                 "key-" + number,
                 "hash",
+                null,
                 1,
                 state,
                 version,

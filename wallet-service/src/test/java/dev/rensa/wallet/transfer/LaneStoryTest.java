@@ -187,6 +187,21 @@ class LaneStoryTest {
     }
 
     @Test
+    void shouldShowWhyNodesKeepRefusingATransfer() {
+        first.setRefusing(true);
+        second.setRefusing(true);
+
+        Transfer transfer = bench.pay(faucet, RECIPIENT, 5, "k").join().transfer();
+        bench.lookUntil(() -> bench.current(transfer).reasonCode() != null);
+
+        assertThat(bench.current(transfer).reasonCode()).isEqualTo("foreign-origin");
+        assertThat(bench.current(transfer).reason()).isEqualTo("the host is not allowed");
+        second.setRefusing(false);
+        bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+        assertThat(bench.current(transfer).reasonCode()).isNull();
+    }
+
+    @Test
     void shouldEndOpenTransfersOfANetworkThatWasReset() {
         chain.mine(20);
         bench.round();

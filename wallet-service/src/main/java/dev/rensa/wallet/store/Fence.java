@@ -1,0 +1,62 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.service.database.DatabaseTransaction;
+import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.ReplicaId;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Lets a replica write only while its lease lasts and the database has all its commits. After a failover to a standby
+ * the replica's memory may be ahead of the database, although no statement failed. Thread-safe.
+ */
+final class Fence {
+
+    private final Database database;
+
+    /** The number of the last commit of each replica of this process. */
+    private final Map<ReplicaId, Long> commits = new ConcurrentHashMap<>();
+
+    Fence(Database database) {
+        this.database = database;
+    }
+
+    /**
+     * Renews the lease and writes, in one transaction.
+     *
+     * @throws LostLeaseException if the lease has ended or the database went back
+     */
+    <T> T write(ReplicaId replica, String what, DatabaseTransaction.Work<T> work) {
+        AtomicLong commit = new AtomicLong();
+        T result = database.write(what, connection -> {
+            commit.set(renew(connection, replica));
+            if (commit.get() <= commits.getOrDefault(replica, 0L)) {
+                throw new LostLeaseException(replica);
+            }
+            return work.with(connection);
+        });
+        commits.merge(replica, commit.get(), Math::max);
+        return result;
+    }
+
+    void forget(ReplicaId replica) {
+        commits.remove(replica);
+    }
+
+    /** Returns the number of this commit, or 0 without a lease. */
+    private long renew(Connection connection, ReplicaId replica) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(
+                "UPDATE replica SET commits = commits + 1," + " expires_at = lease_millis + "
+                        + database.dialect().nowMillis() + " WHERE id = ? RETURNING commits")) {
+            update.setString(1, replica.value());
+            try (ResultSet row = update.executeQuery()) {
+                return row.next() ? row.getLong(1) : 0;
+            }
+        }
+    }
+}

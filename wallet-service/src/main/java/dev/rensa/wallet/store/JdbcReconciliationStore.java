@@ -1,0 +1,233 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.Query;
+import dev.rensa.wallet.transfer.Divergence;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transition;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Unknown transactions and divergences, and what the other tables say about nonces and blocks. */
+public final class JdbcReconciliationStore implements ReconciliationStore {
+
+    /** The columns that {@link #readDivergence} reads. */
+    static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
+
+    /** Values per query, well below the limits of both databases. */
+    private static final int MAX_ASKED = 500;
+
+    /** One statement, so that a transfer is found also while it becomes final. */
+    private static final String BY_NONCES = """
+        SELECT transaction_id FROM transfer WHERE network = :network AND sender = :sender
+            AND nonce BETWEEN :low AND :high AND state IN ('reserved', 'signed', 'submitted', 'mined')
+        UNION ALL SELECT transaction_id FROM transfer WHERE network = :network AND sender = :sender
+            AND nonce BETWEEN :low AND :high AND state = 'final'
+        """;
+
+    /** Each with the network and a list of transaction ids as its parameters. */
+    private static final List<String> BY_IDS = List.of(
+            "SELECT former.transaction_id FROM former_transaction AS former JOIN transfer ON id = transfer_id"
+                    + " WHERE network = ? AND former.transaction_id IN ",
+            "SELECT transaction_id FROM transfer WHERE network = ? AND state IN ('failed', 'replaced', 'expired')"
+                    + " AND transaction_id IS NOT NULL AND transaction_id IN ",
+            "SELECT id FROM unknown_transaction WHERE network = ? AND id IN ");
+
+    private final Database database;
+
+    public JdbcReconciliationStore(Database database) {
+        this.database = database;
+    }
+
+    /** Runs in the transaction that writes the blocks. */
+    static void write(Connection connection, BlockHash network, Findings findings) throws SQLException {
+        if (findings.divergences().isEmpty()) {
+            return;
+        }
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO unknown_transaction"
+                + " (id, network, sender, recipient, raw) VALUES (?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING")) {
+            for (Transaction transaction : findings.unknown()) {
+                insert.setString(1, transaction.id().toHex());
+                insert.setString(2, network.toHex());
+                insert.setString(3, transaction.sender().toHex());
+                insert.setString(4, transaction.recipient().toHex());
+                insert.setString(5, HexFormat.of().formatHex(transaction.toBytes()));
+                insert.addBatch();
+            }
+            insert.executeBatch();
+        }
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO divergence (seq, network, at, type, height, block, detail) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
+            for (Divergence divergence : findings.divergences()) {
+                insert.setLong(1, JdbcTransferFeed.take(connection, 1));
+                insert.setString(2, network.toHex());
+                insert.setLong(3, divergence.atMillis());
+                insert.setString(4, divergence.type().code());
+                insert.setLong(5, divergence.block().height());
+                insert.setString(6, divergence.block().hash().toHex());
+                insert.setString(7, divergence.detail());
+                insert.executeUpdate();
+            }
+        }
+    }
+
+    /** Runs in the transaction that writes the steps. */
+    static void forgetRecognised(Connection connection, List<Transition> transitions) throws SQLException {
+        for (Transition transition : transitions) {
+            Transaction transaction = transition.after().transaction();
+            if (transition.recognises() && transaction != null) {
+                try (PreparedStatement delete =
+                        connection.prepareStatement("DELETE FROM unknown_transaction WHERE id = ?")) {
+                    delete.setString(1, transaction.id().toHex());
+                    delete.executeUpdate();
+                }
+            }
+        }
+    }
+
+    @Override
+    public long nonceAfterFinal(BlockHash network, PublicKey sender) {
+        return database.queryOne(
+                        "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
+                                + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
+                        texts(List.of(network.toHex(), sender.toHex())),
+                        row -> row.getLong(1))
+                .orElse(0L);
+    }
+
+    @Override
+    public List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions) {
+        Set<String> payers = new HashSet<>(among(
+                "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ",
+                List.of(),
+                transactions.stream()
+                        .map(each -> each.sender().toHex())
+                        .distinct()
+                        .toList()));
+        List<Transaction> own = transactions.stream()
+                .filter(each -> payers.contains(each.sender().toHex()))
+                .toList();
+        Set<String> recorded = new HashSet<>();
+        own.stream()
+                .collect(Collectors.groupingBy(Transaction::sender, Collectors.summarizingLong(Transaction::nonce)))
+                .forEach((sender, nonces) -> recorded.addAll(withNonces(network, sender, nonces)));
+        List<String> others = own.stream()
+                .map(each -> each.id().toHex())
+                .filter(id -> !recorded.contains(id))
+                .toList();
+        BY_IDS.forEach(query -> recorded.addAll(among(query, List.of(network.toHex()), others)));
+        return own.stream()
+                .filter(each -> !recorded.contains(each.id().toHex()))
+                .toList();
+    }
+
+    private List<String> withNonces(BlockHash network, PublicKey sender, LongSummaryStatistics nonces) {
+        return database.read(sql -> sql.createQuery(BY_NONCES)
+                .bind("network", network.toHex())
+                .bind("sender", sender.toHex())
+                .bind("low", nonces.getMin())
+                .bind("high", nonces.getMax())
+                .map((row, _) -> String.valueOf(row.getString(1)))
+                .list());
+    }
+
+    @Override
+    public Set<PublicKey> sendersOfUnknown(BlockHash network) {
+        return Set.copyOf(database.query(
+                "SELECT DISTINCT sender FROM unknown_transaction WHERE network = ?",
+                texts(List.of(network.toHex())),
+                row -> PublicKey.fromHex(row.getString(1))));
+    }
+
+    @Override
+    public List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients) {
+        return among(
+                        "SELECT raw FROM unknown_transaction WHERE network = ? AND sender = ? AND recipient IN ",
+                        List.of(network.toHex(), sender.toHex()),
+                        recipients.stream().map(PublicKey::toHex).toList())
+                .stream()
+                .map(raw -> Transaction.decode(HexFormat.of().parseHex(raw)))
+                .toList();
+    }
+
+    @Override
+    public Optional<DivergenceNotice> lastDivergence(BlockHash network) {
+        return database.queryOne(
+                SELECT_DIVERGENCE + " WHERE network = ? ORDER BY seq DESC LIMIT 1",
+                texts(List.of(network.toHex())),
+                JdbcReconciliationStore::readDivergence);
+    }
+
+    @Override
+    public Optional<FollowedBlock> followedUpTo(BlockHash network, long height) {
+        return highest("SELECT height, hash FROM followed_block WHERE", network, height);
+    }
+
+    @Override
+    public Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height) {
+        return Stream.of("transfer WHERE state = 'final'", "received_payment WHERE state <> 'orphaned'")
+                .flatMap(rows ->
+                        highest("SELECT height, block FROM " + rows + " AND chain = 0 AND", network, height).stream())
+                .max(Comparator.comparingLong(FollowedBlock::height));
+    }
+
+    private Optional<FollowedBlock> highest(String select, BlockHash network, long height) {
+        return database.queryOne(
+                select + " network = ? AND height <= ? ORDER BY height DESC LIMIT 1",
+                statement -> {
+                    statement.setString(1, network.toHex());
+                    statement.setLong(2, height);
+                },
+                row -> new FollowedBlock(row.getLong(1), BlockHash.fromHex(row.getString(2))));
+    }
+
+    static DivergenceNotice readDivergence(ResultSet row) throws SQLException {
+        return new DivergenceNotice(
+                row.getLong("seq"),
+                new Divergence(
+                        NoticeType.named(row.getString("type")).iterator().next(),
+                        BlockHash.fromHex(row.getString("network")),
+                        new FollowedBlock(row.getLong("height"), BlockHash.fromHex(row.getString("block"))),
+                        row.getString("detail"),
+                        row.getLong("at")));
+    }
+
+    /** Runs a query that ends with {@code IN} for any number of values, and returns its first column. */
+    private List<String> among(String query, List<String> first, List<String> values) {
+        List<String> found = new ArrayList<>();
+        for (int from = 0; from < values.size(); from += MAX_ASKED) {
+            List<String> asked = values.subList(from, Math.min(values.size(), from + MAX_ASKED));
+            found.addAll(database.query(
+                    query + "(?" + ", ?".repeat(asked.size() - 1) + ")",
+                    texts(Stream.concat(first.stream(), asked.stream()).toList()),
+                    row -> row.getString(1)));
+        }
+        return found;
+    }
+
+    private static Query.Parameters texts(List<String> values) {
+        return statement -> {
+            for (int i = 0; i < values.size(); i++) {
+                statement.setString(i + 1, values.get(i));
+            }
+        };
+    }
+}

@@ -1,0 +1,41 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.List;
+
+/**
+ * A disagreement between the chain and the database.
+ *
+ * @param type {@link NoticeType#CHAIN_AHEAD} or {@link NoticeType#CHAIN_BEHIND}
+ * @param block the first block with unknown transactions, or the highest block that was lost
+ * @param detail sentences for the operator
+ * @param atMillis when the wallet noticed it, in milliseconds since 1970-01-01 UTC
+ */
+public record Divergence(NoticeType type, BlockHash network, FollowedBlock block, String detail, long atMillis) {
+
+    /** The chain has transactions of paying accounts that the database does not know. */
+    static Divergence ahead(BlockHash network, Block first, List<Transaction> unknown, long now) {
+        return new Divergence(
+                NoticeType.CHAIN_AHEAD,
+                network,
+                new FollowedBlock(first.height(), first.hash()),
+                "the chain has transactions of this wallet's accounts that the database does not know: "
+                        + unknown.size() + " from height " + first.height() + " on, the first is "
+                        + unknown.getFirst().id() + ". The database went back, or another program uses the same keys",
+                now);
+    }
+
+    /** The chain lost blocks that the wallet had called final. */
+    static Divergence behind(BlockHash network, long fork, FollowedBlock lostTip, long now) {
+        return new Divergence(
+                NoticeType.CHAIN_BEHIND,
+                network,
+                lostTip,
+                "the chain went back from height " + lostTip.height() + " to " + fork
+                        + " and lost final blocks. Their transfers are submitted again, and their received payments"
+                        + " are orphaned",
+                now);
+    }
+}

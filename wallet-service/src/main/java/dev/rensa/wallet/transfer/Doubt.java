@@ -1,0 +1,60 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.PublicKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says that the nodes and the database disagree about the used nonces of an account. A transaction that the wallet has
+ * not seen may pay any request, so the account's lane assigns no nonce. Owned by the writer thread.
+ */
+final class Doubt {
+
+    /** Rounds for which an earlier view is kept, so that a chain that grows fast cannot outrun the check. */
+    private static final int VIEW_ROUNDS = 10;
+
+    /** Rounds after which waiting transfers show the reason. Reading the latest block usually takes fewer. */
+    private static final int SILENT_ROUNDS = 3;
+
+    private static final System.Logger LOG = System.getLogger(Doubt.class.getName());
+
+    private @Nullable AccountView earlier;
+    private int rounds;
+
+    /** Ends the doubt if the stored blocks explain all nonces of a current view. Does not commit. */
+    void check(Ledger ledger, PublicKey sender, AccountView view) {
+        Lane lane = ledger.lane(sender);
+        Recognition recognition = ledger.recognition();
+        AccountView covered =
+                recognition.covers(view) ? view : earlier != null && recognition.covers(earlier) ? earlier : null;
+        if (covered != null && lane.resolve(covered, view)) {
+            recognition.refresh();
+            return;
+        }
+        if (covered != null || rounds % VIEW_ROUNDS == 0) {
+            earlier = view;
+        }
+        if (++rounds >= SILENT_ROUNDS) {
+            explain(ledger, sender, lane);
+        }
+    }
+
+    private static void explain(Ledger ledger, PublicKey sender, Lane lane) {
+        List<Transfer> silent = lane.waiting().stream()
+                .filter(each -> each.reasonCode() == null)
+                .toList();
+        String why = "the nodes and the wallet's database disagree about the transactions of this account. "
+                + "The transfer waits until blocks have settled that, so that nothing is paid twice";
+        for (Transfer transfer : silent) {
+            ledger.step(transfer, transfer.waiting(Transfer.RECONCILING, why, ledger.now()), "held: " + why);
+        }
+        if (!silent.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "holding {0} transfers of {1} because the nodes and the database disagree about its transactions",
+                    silent.size(),
+                    sender);
+        }
+    }
+}

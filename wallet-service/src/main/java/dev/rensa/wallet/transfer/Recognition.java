@@ -1,0 +1,174 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises requests in the unknown transactions of their accounts. It costs nothing for an account without such
+ * transactions. Owned by the writer thread.
+ */
+final class Recognition {
+
+    private static final System.Logger LOG = System.getLogger(Recognition.class.getName());
+
+    private final BlockHash network;
+    private final ReconciliationStore store;
+    private final Signer signer;
+    private Set<PublicKey> senders = Set.of();
+    private @Nullable DivergenceNotice last;
+
+    Recognition(BlockHash network, ReconciliationStore store, Signer signer) {
+        this.network = network;
+        this.store = store;
+        this.signer = signer;
+        refresh();
+    }
+
+    /** Learns of unknown transactions that any replica has stored since the last call. */
+    void refresh() {
+        DivergenceNotice latest = store.lastDivergence(network).orElse(null);
+        if (!Objects.equals(latest, last)) {
+            senders = store.sendersOfUnknown(network);
+            last = latest;
+        }
+    }
+
+    @Nullable
+    DivergenceNotice lastDivergence() {
+        return last;
+    }
+
+    /** Applies a node's view of an account to its lane. */
+    void learn(Lane lane, PublicKey sender, AccountView view) {
+        if (!lane.isKnown()) {
+            lane.begin(store.nonceAfterFinal(network, sender), view);
+        }
+        lane.learn(view);
+    }
+
+    /** Whether the unknown transactions up to the block of a view are stored. */
+    boolean covers(AccountView view) {
+        return store.followedUpTo(network, view.height())
+                .filter(block -> block.hash().toHex().equals(view.block()))
+                .isPresent();
+    }
+
+    /** Whether the stored blocks reach a height. */
+    boolean covers(long height) {
+        return store.followedUpTo(network, Long.MAX_VALUE)
+                .filter(tip -> tip.height() >= height)
+                .isPresent();
+    }
+
+    /**
+     * The result of a search.
+     *
+     * @param found the transactions that were signed for transfers
+     * @param undecided transfers that cannot be compared while the vault is locked
+     */
+    record Matches(Map<TransferId, Transaction> found, Set<TransferId> undecided) {
+
+        boolean mayBePaid(Transfer transfer) {
+            return found.containsKey(transfer.id()) || undecided.contains(transfer.id());
+        }
+    }
+
+    /** Searches for the transactions of transfers, and changes nothing. */
+    Matches search(List<Transfer> transfers) {
+        Matches matches = new Matches(new HashMap<>(), new HashSet<>());
+        transfers.stream()
+                .filter(transfer -> senders.contains(transfer.sender()))
+                .collect(Collectors.groupingBy(Transfer::sender))
+                .forEach((sender, own) -> search(sender, own, matches));
+        return matches;
+    }
+
+    private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
+        Set<PublicKey> recipients =
+                transfers.stream().map(each -> each.order().recipient()).collect(Collectors.toSet());
+        // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
+        Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, recipients).stream()
+                .sorted(Comparator.comparingLong(Transaction::nonce))
+                .collect(Collectors.groupingBy(Transaction::recipient, Collectors.toCollection(ArrayList::new)));
+        for (Transfer transfer : transfers) {
+            List<Transaction> candidates = unknown.getOrDefault(transfer.order().recipient(), List.of());
+            try {
+                candidates.stream()
+                        .filter(each -> pays(each, transfer))
+                        .findFirst()
+                        .ifPresent(paid -> {
+                            candidates.remove(paid);
+                            matches.found().put(transfer.id(), paid);
+                        });
+            } catch (VaultLockedException | VaultException e) {
+                matches.undecided().add(transfer.id());
+            }
+        }
+    }
+
+    private boolean pays(Transaction transaction, Transfer transfer) {
+        return transfer.isPaidBy(transaction)
+                && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
+    }
+
+    /** Fresh randomness cannot be repeated. For such a transfer the nonce or the expiry is the only evidence. */
+    private static boolean paysUnmarked(Transaction transaction, Transfer transfer) {
+        Long nonce = transfer.nonce();
+        return transfer.mark() == null
+                && (nonce == null
+                        ? transaction.validUntil() == transfer.order().validUntil()
+                        : transaction.nonce() == nonce);
+    }
+
+    /**
+     * Gives transfers the unknown transactions that were signed for them, without committing.
+     *
+     * @return the transfers that no unknown transaction pays
+     */
+    List<Transfer> adopt(Ledger ledger, List<Transfer> transfers) {
+        Matches matches = search(transfers);
+        for (Transfer transfer : transfers) {
+            Transaction found = matches.found().get(transfer.id());
+            if (found != null) {
+                adopt(ledger, transfer, found);
+            }
+        }
+        return transfers.stream().filter(each -> !matches.mayBePaid(each)).toList();
+    }
+
+    private static void adopt(Ledger ledger, Transfer transfer, Transaction found) {
+        Optional<Transfer> rival = ledger.lane(transfer.sender())
+                .holderOf(found.nonce())
+                .filter(holder -> !holder.id().equals(transfer.id()));
+        if (rival.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "transfer {0} is not paid again: it was signed as transaction {1}, which the database did not know",
+                    transfer.id(),
+                    found.id());
+            ledger.adopt(transfer, found);
+        } else if (transfer.state() != TransferState.REQUESTED) {
+            // It gives up its own nonce, because the rival may be waiting for that one.
+            ledger.step(
+                    transfer,
+                    transfer.released(ledger.now()),
+                    "its transaction " + found.id() + " has the nonce of transfer "
+                            + rival.get().id());
+        }
+    }
+}

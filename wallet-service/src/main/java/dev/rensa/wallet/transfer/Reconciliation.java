@@ -1,0 +1,16 @@
+package dev.rensa.wallet.transfer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far this process and the chain agree, as of the last round.
+ *
+ * @param heldTransfers transfers that get no nonce yet, because a transaction that the wallet does not know may pay them
+ * @param missingBlocks blocks that the wallet has followed above the tip of the best node
+ * @param last the latest disagreement that any replica recorded
+ */
+public record Reconciliation(
+        int heldTransfers, long missingBlocks, @Nullable DivergenceNotice last) {
+
+    static final Reconciliation NONE = new Reconciliation(0, 0, null);
+}

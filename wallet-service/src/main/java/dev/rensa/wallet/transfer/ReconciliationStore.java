@@ -1,0 +1,36 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads what is needed to compare the database with the chain. {@link TransferStore} writes it. Thread-safe. Every
+ * method throws {@link StoreException} when the storage fails.
+ */
+public interface ReconciliationStore {
+
+    /** The nonce after that of a sender's last final transfer on the current chain; 0 without one. */
+    long nonceAfterFinal(BlockHash network, PublicKey sender);
+
+    /** Those of the transactions that a paying account sent, and that are stored neither with a transfer nor as unknown. */
+    List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions);
+
+    /** The senders of unknown transactions. */
+    Set<PublicKey> sendersOfUnknown(BlockHash network);
+
+    /** The unknown transactions from a sender to any of the recipients. */
+    List<Transaction> unknown(BlockHash network, PublicKey sender, Set<PublicKey> recipients);
+
+    /** The latest disagreement. It changes whenever unknown transactions are added. */
+    Optional<DivergenceNotice> lastDivergence(BlockHash network);
+
+    /** The highest stored block at or below a height. The unknown transactions up to it are stored. */
+    Optional<FollowedBlock> followedUpTo(BlockHash network, long height);
+
+    /** The highest block at or below a height that contains a final transfer or a received payment. */
+    Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height);
+}

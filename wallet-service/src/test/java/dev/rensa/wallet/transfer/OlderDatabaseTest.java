@@ -1,0 +1,224 @@
+package dev.rensa.wallet.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.store.JdbcApprovalStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The wallet's volume is put back from a snapshot, and the chain has payments that the database has forgotten. */
+class OlderDatabaseTest {
+
+    private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
+    private static final String PASSPHRASE = "correct horse battery staple";
+    private static final Order FIVE = Order.of(RECIPIENT, Amount.ofMon(5));
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.development();
+    private TestDatabase database;
+    private WalletBench bench;
+    private Account payer;
+
+    @BeforeEach
+    void open() {
+        database = TestDatabase.sqlite(directory);
+        bench = new WalletBench(database, directory, chain, List.of(new FakeNode("a", chain)));
+        payer = bench.wallets().create("till").wallet().accounts().getFirst();
+        chain.fund(payer.key(), 20);
+        bench.round();
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void shouldNotPayAnApprovalAgainEvenIfItEmptiedTheAccount() {
+        JdbcApprovalStore approvals = new JdbcApprovalStore(bench.database());
+        approvals.add(
+                new Approval(
+                        "a",
+                        chain.network().toHex(),
+                        payer.wallet().value(),
+                        "{}",
+                        null,
+                        "h".repeat(64),
+                        Approval.WAITING,
+                        "key:c",
+                        1,
+                        null,
+                        null,
+                        null),
+                0);
+        TestDatabase snapshot = snapshot();
+        Transfer paid = approve().join().transfer();
+        bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL));
+        Transaction transaction = bench.current(paid).transaction();
+
+        putBack(snapshot);
+        assertThatThrownBy(approve()::join).hasMessageContaining("may have paid this request already");
+        bench.round();
+        Transfer again = approve().join().transfer();
+        bench.lookUntil(() -> bench.isIn(again, TransferState.FINAL));
+
+        assertThat(bench.current(again).transaction()).isEqualTo(transaction);
+        assertThat(chain.balance(RECIPIENT)).isEqualTo(20);
+        assertThat(bench.events(NoticeType.CHAIN_AHEAD))
+                .containsExactly(bench.engine().tracker().reconciliation().last());
+        assertThat(bench.events()).noneMatch(DivergenceNotice.class::isInstance);
+    }
+
+    @Test
+    void shouldHoldRequestsWhileAForgottenTransactionIsPendingAndThenPayOnlyTheNewOne() {
+        TestDatabase snapshot = snapshot();
+        bench.pay(payer, FIVE, "forgotten").join();
+        bench.lookUntil(() -> chain.mempoolSize() == 1);
+
+        putBack(snapshot);
+        Transfer equal = bench.pay(payer, FIVE, "equal").join().transfer();
+        Transfer repeated = bench.pay(payer, FIVE, "forgotten").join().transfer();
+        bench.lookUntil(
+                () -> Transfer.RECONCILING.equals(bench.current(repeated).reasonCode()));
+
+        assertThat(bench.engine().tracker().reconciliation().heldTransfers()).isEqualTo(2);
+        assertThatThrownBy(() -> WriterReplies.await(bench.engine().changes().cancel(repeated, "key:me")))
+                .hasMessageContaining("may have paid this request already");
+        bench.runUntil(() -> bench.isIn(repeated, TransferState.FINAL) && bench.isIn(equal, TransferState.FINAL));
+        assertThat(bench.current(repeated).nonce()).isZero();
+        assertThat(chain.balance(RECIPIENT)).isEqualTo(10);
+    }
+
+    @Test
+    void shouldFindAForgottenTransactionThatWaitsBehindAGap() {
+        TestDatabase snapshot = snapshot();
+        bench.pay(payer, FIVE, "lost").join();
+        Transfer queued = bench.pay(payer, FIVE, "queued").join().transfer();
+        bench.lookUntil(() -> chain.mempoolSize() == 2);
+        Transaction transaction = Objects.requireNonNull(bench.current(queued).transaction());
+
+        putBack(snapshot);
+        chain.loseMempool();
+        chain.submit(List.of(transaction));
+        Transfer repeated = bench.pay(payer, FIVE, "queued").join().transfer();
+        bench.runUntil(() -> bench.isIn(repeated, TransferState.FINAL));
+
+        assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
+    }
+
+    @Test
+    void shouldRecogniseATransferOfTheReleasedVersionByItsNonce() {
+        Transfer transfer = bench.pay(payer, FIVE, "k").join().transfer();
+        bench.lookUntil(() -> chain.mempoolSize() == 1);
+        database.execute("UPDATE transfer SET mark = NULL");
+        putBack(snapshot());
+        try (PrivateKey key = bench.wallets().signingKey(payer.wallet(), 0, payer.key())) {
+            chain.submit(List.of(FIVE.withFee(Amount.ofMon(1))
+                    .toBody(Genesis.networkId(chain.network()), payer.key(), 0)
+                    .sign(key, chain.network(), new byte[32])));
+        }
+
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen());
+
+        assertThat(bench.current(transfer).state()).isEqualTo(TransferState.FINAL);
+    }
+
+    @Test
+    void shouldAnnounceAReceivedPaymentUnderTheSameIdAfterARestore() throws IOException {
+        bench.wallets().watch("shop", List.of(RECIPIENT));
+        byte[] file = bench.backup(PASSPHRASE);
+        bench.pay(payer, FIVE, "order 7").join();
+        bench.runUntil(() -> !bench.events(NoticeType.RECEIVED_FINAL).isEmpty());
+        String announced = bench.events(NoticeType.RECEIVED_FINAL).getFirst().name();
+
+        putBack(TestDatabase.sqlite(Files.createDirectory(directory.resolve("empty"))));
+        bench.restore(file, PASSPHRASE);
+        bench.lookUntil(() -> !bench.events(NoticeType.RECEIVED_FINAL).isEmpty());
+
+        assertThat(bench.events(NoticeType.RECEIVED_FINAL))
+                .extracting(Notice::name)
+                .containsExactly(announced);
+    }
+
+    /** A released version kept no note of a network reset at which no transfer was open. */
+    @Test
+    void shouldTakeTheNextNonceFromTheChainIfAFinalTransferIsOfNoKnownChain() {
+        Transfer former = bench.pay(payer, FIVE, "former").join().transfer();
+        bench.runUntil(() -> bench.isIn(former, TransferState.FINAL));
+        database.execute("UPDATE transfer SET nonce = 500");
+
+        putBack(snapshot());
+        Transfer next = bench.pay(payer, FIVE, "next").join().transfer();
+        bench.lookUntil(() -> bench.current(next).nonce() != null);
+
+        assertThat(bench.current(next).nonce()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepTheWebhookIdsOfEventsThatTheReleasedVersionWrote() {
+        Transfer transfer = bench.pay(payer, FIVE, "k").join().transfer();
+        database.execute("UPDATE event_counter SET last_timed = 1");
+
+        assertThat(bench.events())
+                .extracting(Notice::name)
+                .startsWith(transfer.id() + "-0-" + transfer.createdAtMillis(), transfer.id() + "-reserved-0");
+    }
+
+    /** Transactions that were signed with these marks must stay recognisable. */
+    @Test
+    void shouldNeverChangeTheMarks() {
+        WalletId wallet = new WalletId("w");
+        TransferId id = new TransferId("i");
+
+        assertThat(List.of(Marks.of(wallet, "k", id), Marks.of(wallet, null, id), Marks.ofLine(wallet, "k", 3)))
+                .extracting(Hash::toHex)
+                .containsExactly(
+                        "6a03821be28fcc570241a72017877eabe9715fb83a1c22c72333225eb339d3a0",
+                        "c8a48170a6ae2722d16fbb25488d90c343132a76c631ca8e9b3bc4267502fb84",
+                        "00bbe46bde15c8ab3f1d0e77c8abe10f9efeb9b7c53e1c364f40e9c4d8a0d3a7");
+    }
+
+    private CompletableFuture<Acceptance> approve() {
+        new JdbcApprovalStore(bench.database()).approve("a", "key:approver", 2);
+        Order all = Order.of(RECIPIENT, Amount.ofMon(20)).withValidUntil(chain.height() + 100);
+        return bench.engine()
+                .writer()
+                .accept(
+                        new TransferRequest(chain.network(), payer, all, "approval a", "h", "key:c", "a"),
+                        bench.account(payer.key()))
+                .toCompletableFuture();
+    }
+
+    private TestDatabase snapshot() {
+        return database.copyTo(directory.resolve("snapshot"));
+    }
+
+    private void putBack(TestDatabase snapshot) {
+        bench.close();
+        bench = new WalletBench(snapshot, directory, chain, List.of(new FakeNode("a", chain)));
+    }
+}
