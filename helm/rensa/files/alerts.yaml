@@ -149,6 +149,18 @@ groups:
           summary: The wallet {{ $labels.pod }} fails more than one request in a hundred
           description: These are faults of the wallet, not of its clients. Its log has the cause.
           runbook: docs/operations.md, RensaWalletFailures
+      - alert: RensaWalletDiverged
+        expr: >-
+          time() - max by (namespace, rensa) (rensa_wallet_chain_diverged_seconds) < 3600
+          or max by (namespace, rensa) (min_over_time(rensa_wallet_chain_missing_blocks[5m])) > 0
+          or max by (namespace, rensa) (min_over_time(rensa_wallet_transfers_held_transfers[5m])) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The wallet of {{ $labels.namespace }} and the chain disagree
+          description: The database or the chain went back, or another program pays with the wallet's keys.
+          runbook: docs/operations.md, RensaWalletDiverged
       - alert: RensaTransfersStuck
         expr: >-
           min_over_time((sum by (namespace, rensa) (rensa_wallet_transfers_open_transfers))[30m:1m]) > 0
