@@ -258,13 +258,11 @@ def verify(receipt: str, genesis: str) -> str:
     """Verifies a receipt (§12) and returns what it proves."""
     network = network_of(json.loads(genesis, object_pairs_hook=unique))
     check(len(network.validators) > 0, "only quorum networks have receipts")
-    document = json.loads(receipt, object_pairs_hook=unique)
-    _, network_hash, transaction, path, headers, certificate, changes = values(document, RECEIPT)
+    document = json.loads(receipt.removeprefix("\ufeff"), object_pairs_hook=unique)
+    version, network_hash, transaction, path, headers, certificate, changes = values(document, RECEIPT)
     check(all(isinstance(value, list) for value in (path, headers, changes)) and len(headers) > 0, "a list is missing")
     pairs = [values(change, "header certificate") for change in changes]
-    ordered = {name: document[name] for name in RECEIPT.split()}
-    ordered.update(receipt=1, changes=[{"header": header, "certificate": proof} for header, proof in pairs])
-    check(receipt in (text := json.dumps(ordered, separators=(",", ":")), text + "\n"), "the JSON is not canonical")
+    check(type(version) is int and version == 1, "the version is not 1")
 
     check(unhex(network_hash, "networkHash") == network.hash, "the receipt is for another network")
     data, chain = unhex(transaction, "the transaction"), [decode_header(header) for header in headers]

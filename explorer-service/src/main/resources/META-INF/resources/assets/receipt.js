@@ -31,20 +31,21 @@ function reading(read) {
   }
 }
 
-/** A receipt has one form, to the byte. Tools add a line feed at its end, which is ignored. */
+/** Windows tools write UTF-16, which begins with a byte order mark. */
+function textOf(bytes) {
+  const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "utf-8";
+  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+}
+
+/** Tools may format the JSON. An additional or repeated field is refused, because a reader could take it for proven. */
 function parse(bytes) {
-  const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes).replace(/\n$/, "");
+  const text = textOf(bytes);
   const { receipt, networkHash, transaction, path, headers, certificate, changes } = JSON.parse(text);
-  const canonical = JSON.stringify({
-    receipt,
-    networkHash,
-    transaction,
-    path,
-    headers,
-    certificate,
-    changes: changes.map((change) => ({ header: change.header, certificate: change.certificate })),
-  });
-  if (receipt !== 1 || canonical !== text) {
+  const texts = [networkHash, transaction, certificate, ...path, ...headers];
+  texts.push(...changes.flatMap((change) => [change.header, change.certificate]));
+  // No value contains a colon, so each colon belongs to a field.
+  const fields = text.split(":").length - 1;
+  if (receipt !== 1 || fields !== 7 + 2 * changes.length || texts.some((each) => typeof each !== "string")) {
     throw new Error("another form");
   }
   return {
@@ -168,9 +169,10 @@ function change(validators, header, genesis) {
 /**
  * Verifies every part and returns what the receipt proves.
  *
- * bytes: the file. genesis: of readGenesis. Throws InvalidReceipt.
+ * bytes: the file. genesis: of readGenesis. anchor: optional, the id of a trusted epoch or the hash of a trusted block.
+ * Throws InvalidReceipt.
  */
-export function verifyReceipt(bytes, genesis) {
+export function verifyReceipt(bytes, genesis, anchor) {
   const { networkHash, transaction, path, headers, certificate, changes } = reading(() => parse(bytes));
   must(networkHash === genesis.networkHash, "network");
   must(genesis.validators, "mined");
@@ -181,11 +183,13 @@ export function verifyReceipt(bytes, genesis) {
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
   let validators = genesis.validators;
+  const anchors = [certificate.epoch, ...changes.map((each) => each.certificate.epoch), ...headers.map(({ hash }) => hash)];
   changes.forEach((each, epoch) => {
     must(isFinal({ ...each, validators, epoch, network }), "votes");
     validators = change(validators, each.header, genesis);
   });
   must(isFinal({ certificate, header: headers.at(-1), validators, epoch: changes.length, network }), "votes");
+  must(!anchor || anchors.includes(anchor), "anchor");
   return {
     id: toHex(transaction.id),
     sender: toAddress(genesis.addressPrefix, transaction.sender),
@@ -195,6 +199,8 @@ export function verifyReceipt(bytes, genesis) {
     memo: transaction.memo,
     block: headers[0],
     voters: certificate.signatures.length,
-    validators: validators.length,
+    validators,
+    epoch: changes.length,
+    epochId: certificate.epoch,
   };
 }

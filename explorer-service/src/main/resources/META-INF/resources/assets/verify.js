@@ -7,6 +7,7 @@ const mostBytes = 16 * 2 ** 20;
 const monOfCoin = 10n ** 8n;
 const receipt = document.getElementById("receipt");
 const genesis = document.getElementById("genesis");
+const anchor = document.getElementById("anchor");
 const outcomes = document.getElementById("outcomes");
 let latest = 0;
 
@@ -62,7 +63,10 @@ function fill(proof, network) {
     id: proof.id,
     network: network.name,
     networkHash: network.networkHash,
-    votes: `${proof.voters} / ${proof.validators}`,
+    votes: `${proof.voters} / ${proof.validators.length}`,
+    epoch: `${proof.epoch}`,
+    epochId: proof.epochId,
+    validators: proof.validators.join(" "),
   };
   for (const [name, text] of Object.entries(texts)) {
     outcomes.querySelector(`[data-field="${name}"]`).textContent = text;
@@ -88,7 +92,7 @@ async function check() {
   let said;
   try {
     const [bytes, network] = await Promise.all([bytesOf(receipt.files[0]), knownNetwork()]);
-    const proof = verifyReceipt(bytes, network);
+    const proof = verifyReceipt(bytes, network, anchor.value.trim().toLowerCase());
     said = () => {
       fill(proof, network);
       show("valid");
@@ -122,5 +126,6 @@ for (const field of [receipt, genesis]) {
   field.addEventListener("change", check);
   offerDrop(field);
 }
+anchor.addEventListener("input", check);
 // A browser that comes back to the page may have kept the chosen files.
 check();

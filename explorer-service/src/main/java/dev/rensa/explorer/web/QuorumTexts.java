@@ -210,16 +210,28 @@ public interface QuorumTexts {
     @Message("Without one, the receipt is checked against the network of this explorer.")
     String chooseGenesisHelp();
 
+    @Message("Trusted epoch id or block hash (optional)")
+    String anchor();
+
+    @Message("Take it from a node that you trust. Without it, the keys of former validators are trusted, too.")
+    String anchorHelp();
+
+    @Message("Signed in epoch")
+    String signedInEpoch();
+
+    @Message("It is not signed in the trusted epoch or a later one. For an older payment, enter the hash of its block.")
+    String invalidAnchor();
+
     @Message("The receipt is valid")
     String valid();
 
-    @Message("This payment is final. Nobody can undo it.")
+    @Message("The validators below have signed that this payment is final.")
     String validHelp();
 
     @Message("The receipt is invalid")
     String invalid();
 
-    @Message("This is not a receipt as nodes write it. The file was changed or formatted, or it is another file.")
+    @Message("This is not a receipt as nodes write it. Its content was changed, or it is another file.")
     String invalidForm();
 
     @Message("The receipt and the genesis document belong to different networks.")

@@ -82,6 +82,11 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(field(page, "votes")).hasText("3 / 4");
         Browser.picture(page, "verify-en-light", true);
         Browser.mustBeOpenToAll(page);
+
+        page.locator("#anchor").fill("00".repeat(32));
+        assertThat(page.locator("[data-reason='anchor']")).isVisible();
+        page.locator("#anchor").fill(RECEIPT.certificate().statement().epoch().toHex());
+        assertThat(page.locator("#outcomes h2:visible")).hasText("The receipt is valid");
     }
 
     @Test
@@ -90,10 +95,10 @@ class VerifyBrowserTest extends BrowserStories {
         Page page = browser.desk("ja", ColorScheme.DARK);
         page.navigate("/verify");
 
-        choose(page, "#receipt", receipt.replace(",", ", "));
+        choose(page, "#receipt", receipt.replace("{", "{\"amount\":5,"));
         assertThat(page.locator("#outcomes h2:visible")).hasText("支払い証明は無効です");
         assertThat(page.locator("#outcomes p:visible")).containsText("ノードが発行した形式ではありません");
-        choose(page, "#receipt", receipt);
+        choose(page, "#receipt", "\uFEFF" + receipt.replace(",", ",\r\n  "));
         assertThat(page.locator("#outcomes h2:visible")).hasText("支払い証明は有効です");
         choose(
                 page,
@@ -120,7 +125,8 @@ class VerifyBrowserTest extends BrowserStories {
 
         assertThat(validOnes(GENESIS, List.of(receipt))).containsExactly(receipt);
         assertThat(validOnes(GENESIS, changed)).isEmpty();
-        assertThat(validOnes(GENESIS, List.of(capitals, receipt + " "))).isEmpty();
+        assertThat(validOnes(GENESIS, List.of(capitals, receipt.replace("{", "{\"path\":[],"))))
+                .isEmpty();
     }
 
     /** A fifth validator comes: the votes of the first four as they were count no more. */

@@ -2,18 +2,26 @@ package dev.rensa.node.setup;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +40,7 @@ import picocli.CommandLine.Spec;
 final class ReceiptCommand implements Callable<Integer> {
 
     private static final int INVALID = 1;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\"]");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -41,6 +50,13 @@ final class ReceiptCommand implements Callable<Integer> {
 
     @Option(names = "--genesis", required = true, description = "the genesis document of the network")
     private Path genesisFile = Path.of("");
+
+    @Option(
+            names = "--trust",
+            paramLabel = "HASH",
+            description = "epochId of GET /validators, or the hash of the payment's block, from a node that you trust."
+                    + " Without it, the keys of all former validators are trusted, too")
+    private @Nullable String trust;
 
     @Option(
             names = {"-h", "--help"},
@@ -59,10 +75,14 @@ final class ReceiptCommand implements Callable<Integer> {
         try {
             Receipt receipt = Receipt.parse(read(file));
             BlockHeader block = receipt.verify(genesis);
+            if (trust != null) {
+                receipt.requireAnchor(genesis, anchor(trust));
+            }
             describe(receipt.transaction(), block, genesis, out);
+            describeSigners(receipt, genesis, out);
             return 0;
         } catch (InvalidReceiptException e) {
-            out.println("The receipt is invalid: " + e.getMessage() + ".");
+            out.println("The receipt is invalid: " + printable(String.valueOf(e.getMessage())) + ".");
             return INVALID;
         } finally {
             out.flush();
@@ -71,16 +91,49 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static void describe(Transaction transaction, BlockHeader block, Genesis genesis, PrintWriter out) {
         out.println("The receipt is valid. This payment is final:");
-        out.println("  network      " + genesis.name());
+        out.println("  network      " + printable(genesis.name()));
         out.println("  amount       " + transaction.amount().toCoins() + " " + genesis.coinSymbol());
         out.println("  from         " + new Address(genesis.addressPrefix(), transaction.sender()));
         out.println("  to           " + new Address(genesis.addressPrefix(), transaction.recipient()));
         if (!transaction.memo().isEmpty()) {
-            out.println("  memo         " + transaction.memo());
+            out.println("  memo         \"" + printable(transaction.memo()) + "\"");
         }
         out.println("  transaction  " + transaction.id());
         out.println(
                 "  block        " + block.height() + ", proposed at " + Instant.ofEpochMilli(block.timestampMillis()));
+    }
+
+    private void describeSigners(Receipt receipt, Genesis genesis, PrintWriter out) {
+        Validators validators = receipt.validators(genesis);
+        long epoch = receipt.changes().size();
+        List<PublicKey> signers = receipt.certificate().votes(validators).stream()
+                .map(Vote::validator)
+                .toList();
+        out.println("  block hash   " + receipt.headers().getFirst().hash().toHex());
+        out.println(
+                "  epoch        " + epoch + ", id " + validators.epochId(epoch).toHex());
+        validators
+                .keys()
+                .forEach(
+                        key -> out.println("  validator    " + key.toHex() + (signers.contains(key) ? " signed" : "")));
+        if (trust == null) {
+            out.println(
+                    "This relies on the keys of these and all earlier validators. To exclude former ones, use --trust.");
+        }
+    }
+
+    /** Escapes what could begin a line, move the cursor or turn the text around, so that it cannot pose as output. */
+    private static String printable(String text) {
+        return UNPRINTABLE
+                .matcher(text)
+                .replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0)));
+    }
+
+    private static Hash anchor(String text) {
+        if (!text.matches("[0-9a-fA-F]{64}")) {
+            throw new SetupException("--trust must be 64 hexadecimal digits.");
+        }
+        return Hash.of(HexFormat.of().parseHex(text));
     }
 
     private Genesis genesis() {
@@ -93,7 +146,10 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static String read(Path path) {
         try {
-            return Files.readString(path);
+            byte[] bytes = Files.readAllBytes(path);
+            // Windows tools write UTF-16, which begins with a byte order mark.
+            boolean isWide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
+            return new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new SetupException("The file " + path + " cannot be read: " + e + ".");
         }

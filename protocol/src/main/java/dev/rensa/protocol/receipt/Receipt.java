@@ -14,9 +14,11 @@ import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Proof that a payment is final.
@@ -143,6 +145,39 @@ public record Receipt(
         }
         requireFinal(certificate, headers.getLast(), validators, epoch, network);
         return headers.getFirst();
+    }
+
+    /** The validators that signed the certificate, by the genesis and the changes. Call it after {@link #verify}. */
+    public Validators validators(Genesis genesis) {
+        return epochs(genesis).getLast();
+    }
+
+    /**
+     * Checks that former validators cannot have made this receipt. Call it after {@link #verify}.
+     *
+     * @param anchor the id of an epoch whose validators are trusted, or the hash of a block that is known to be final
+     * @throws InvalidReceiptException if the receipt is of an earlier epoch or another history, and lacks that block
+     */
+    public void requireAnchor(Genesis genesis, Hash anchor) throws InvalidReceiptException {
+        List<Validators> epochs = epochs(genesis);
+        require(
+                IntStream.range(0, epochs.size())
+                                .anyMatch(epoch ->
+                                        epochs.get(epoch).epochId(epoch).equals(anchor))
+                        || headers.stream()
+                                .anyMatch(header ->
+                                        Hash.of(header.hash().toBytes()).equals(anchor)),
+                "it is signed in epoch " + changes.size() + ", which is neither the trusted epoch nor after it. If the"
+                        + " payment is older, trust the hash that a node of your own has for block "
+                        + headers.getFirst().height());
+    }
+
+    private List<Validators> epochs(Genesis genesis) {
+        List<Validators> epochs =
+                new ArrayList<>(List.of(genesis.quorum().orElseThrow().validators()));
+        changes.forEach(change -> epochs.add(epochs.getLast()
+                .changedBy(PublicKey.of(change.header().stateRoot().toBytes()))));
+        return epochs;
     }
 
     private static void requireFinal(

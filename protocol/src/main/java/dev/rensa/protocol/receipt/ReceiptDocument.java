@@ -1,7 +1,9 @@
 package dev.rensa.protocol.receipt;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
@@ -33,6 +35,8 @@ public record ReceiptDocument(
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
     /**
@@ -49,7 +53,7 @@ public record ReceiptDocument(
         changes = List.copyOf(changes);
     }
 
-    /** The canonical form of this receipt. */
+    /** The receipt as nodes write it. */
     public String toJson() {
         try {
             return JSON.writeValueAsString(this);
@@ -59,23 +63,25 @@ public record ReceiptDocument(
     }
 
     /**
-     * Reads a file. A line feed at its end is ignored, since tools add one.
+     * Reads a file. Spaces, escapes and the order of fields do not matter, because tools change them. An additional or
+     * repeated field does: a reader could take it for proven.
      *
-     * @throws InvalidReceiptException if it is not the canonical form of a receipt
+     * @throws InvalidReceiptException if it is not a receipt
      */
     public static ReceiptDocument parse(String json) throws InvalidReceiptException {
-        String text = json.endsWith("\n") ? json.substring(0, json.length() - 1) : json;
+        JsonNode tree;
         ReceiptDocument document;
         try {
-            document = JSON.readValue(text, ReceiptDocument.class);
-        } catch (JsonProcessingException | NullPointerException e) {
+            tree = JSON.readTree(json.startsWith("\uFEFF") ? json.substring(1) : json);
+            document = JSON.treeToValue(tree, ReceiptDocument.class);
+        } catch (JsonProcessingException | NullPointerException | IllegalArgumentException e) {
             throw new InvalidReceiptException("it is not the JSON of a receipt");
         }
         if (document == null || document.receipt() != VERSION) {
             throw new InvalidReceiptException("only version " + VERSION + " of receipts is supported");
         }
-        if (!document.toJson().equals(text)) {
-            throw new InvalidReceiptException("its JSON is not in canonical form: it was changed or reformatted");
+        if (!JSON.valueToTree(document).equals(tree)) {
+            throw new InvalidReceiptException("one of its fields has the wrong type");
         }
         return document;
     }

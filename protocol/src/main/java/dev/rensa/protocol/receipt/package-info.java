@@ -4,8 +4,11 @@
 /// certificate, and one certified header for each change of the validators. Each vote names its validator set, so a
 /// header that only proposed a change cannot be presented as one that decided it.
 ///
-/// **A receipt has one canonical form.** Any other byte, even a space, makes it invalid. Its apparent content therefore
-/// cannot be changed.
+/// **The genesis document cannot expose former validators.** Their keys can sign a receipt of their own epoch at any
+/// later time. A verifier who doubts them names a recent epoch or a block that it trusts.
+///
+/// **A receipt has no field that is not verified.** Tools may format its JSON, but an additional or repeated field
+/// makes it invalid. Its apparent content therefore cannot be changed.
 @NullMarked
 package dev.rensa.protocol.receipt;
 

@@ -89,6 +89,9 @@ class ReceiptTest {
                 List.of(proven));
 
         assertThat(receipt.verify(genesis)).isEqualTo(header);
+        assertThat(receipt.validators(genesis)).isEqualTo(five.validators());
+        receipt.requireAnchor(genesis, four.validators().epochId(0));
+        receipt.requireAnchor(genesis, five.validators().epochId(1));
     }
 
     /** A header that only wishes for a change is as final as one that makes it. */
@@ -123,9 +126,38 @@ class ReceiptTest {
         assertThatExceptionOfType(InvalidReceiptException.class)
                 .isThrownBy(() -> Receipt.parse("{}"))
                 .withMessageContaining("not the JSON of a receipt");
+    }
+
+    @Test
+    void shouldStayValidWhenAToolSavesItAgain() throws InvalidReceiptException {
+        List<Transaction> all = transactions(2);
+        Receipt receipt =
+                receipt(all, 1, List.of(header(1, network, Block.transactionsRoot(all), Hash.ZERO)), List.of());
+        String fields =
+                receipt.toDocument().toJson().replace("{\"receipt\":1,", "").replace("}", "");
+
+        String saved =
+                "\uFEFF{\r\n" + fields.replace(",", ",\r\n  ").replace("<", "\\u003c") + ", \"receipt\": 1 }\r\n";
+
+        assertThat(Receipt.parse(saved)).isEqualTo(receipt);
+        for (String rest : List.of("\"1\"}", "1,\"amount\":5}", "1,\"path\":[]}", "1}{}")) {
+            assertThatExceptionOfType(InvalidReceiptException.class)
+                    .as(rest)
+                    .isThrownBy(() -> Receipt.parse("{" + fields + ",\"receipt\":" + rest));
+        }
+    }
+
+    @Test
+    void shouldRefuseFormerValidatorsUnlessTheBlockIsTrusted() throws InvalidReceiptException {
+        List<Transaction> all = transactions(1);
+        BlockHeader header = header(1, network, Block.transactionsRoot(all), Hash.ZERO);
+        Receipt receipt = receipt(all, 0, List.of(header), List.of());
+
+        receipt.requireAnchor(genesis, Hash.of(header.hash().toBytes()));
         assertThatExceptionOfType(InvalidReceiptException.class)
-                .isThrownBy(() -> Receipt.parse(receipt.toDocument().toJson().replace(",", ", ")))
-                .withMessageContaining("formatted");
+                .isThrownBy(
+                        () -> receipt.requireAnchor(genesis, five.validators().epochId(1)))
+                .withMessageContaining("signed in epoch 0");
     }
 
     /** The document that tests in other languages read. */

@@ -1,0 +1,124 @@
+package dev.rensa.node.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.genesis.Retargeting;
+import dev.rensa.protocol.merkle.MerklePath;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReceiptCommandTest {
+    private static final PrivateKey KEY = PrivateKey.of(HexFormat.of().parseHex("03".repeat(32)));
+    private static final Validators VALIDATORS = new Validators(List.of(KEY.publicKey()));
+
+    @TempDir
+    private Path directory;
+
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final Genesis genesis = new Genesis(
+            "receipts",
+            "rns",
+            "RNS",
+            1_767_225_600_000L,
+            QuorumRules.TARGET,
+            QuorumRules.TARGET,
+            Retargeting.NONE,
+            1_000,
+            600_000,
+            Amount.ZERO,
+            1,
+            100,
+            1_048_576,
+            Amount.ZERO,
+            List.of(),
+            Optional.of(new QuorumRules(VALIDATORS, 60_000)));
+
+    @Test
+    void shouldShowTheValidatorsAndRefuseOthersThanTheTrustedOnes() throws IOException {
+        byte[] receipt = receipt("").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(verify(receipt, "--trust", VALIDATORS.epochId(0).toHex())).isZero();
+        assertThat(text())
+                .contains(KEY.publicKey().toHex(), VALIDATORS.epochId(0).toHex());
+
+        assertThat(verify(receipt, "--trust", VALIDATORS.epochId(1).toHex())).isEqualTo(1);
+        assertThat(text()).contains("The receipt is invalid");
+    }
+
+    @Test
+    void shouldKeepAMemoOnItsLine() throws IOException {
+        String receipt = receipt("家賃\n  amount       9 RNS\u001b[2K\u202e");
+
+        assertThat(verify(receipt.getBytes(StandardCharsets.UTF_8))).isZero();
+
+        assertThat(text()).contains("\"家賃\\u000a  amount       9 RNS\\u001b[2K\\u202e\"");
+    }
+
+    @Test
+    void shouldReadAReceiptThatAnEditorSavedAsUtf16() throws IOException {
+        assertThat(verify(receipt("").getBytes(StandardCharsets.UTF_16))).isZero();
+    }
+
+    private String receipt(String memo) {
+        BlockHash network = genesis.networkHash();
+        Transaction payment = TransferBody.of(
+                        Genesis.networkId(network), KEY.publicKey(), 0, KEY.publicKey(), Amount.ofMon(1))
+                .withMemo(memo)
+                .sign(KEY, network, new byte[32]);
+        BlockHeader header = new BlockHeader(
+                1,
+                network,
+                Block.transactionsRoot(List.of(payment)),
+                Hash.ZERO,
+                0,
+                QuorumRules.TARGET,
+                KEY.publicKey(),
+                2);
+        Vote vote = Vote.sign(new Statement(VALIDATORS.epochId(0), 1, VoteKind.FINALIZE, header.hash()), network, KEY);
+        Certificate certificate = Certificate.of(List.of(vote), VALIDATORS);
+        return new Receipt(network, payment, new MerklePath(List.of()), List.of(header), certificate, List.of())
+                .toDocument()
+                .toJson();
+    }
+
+    private int verify(byte[] receipt, String... options) throws IOException {
+        Path file = Files.write(directory.resolve("receipt.json"), receipt);
+        Path document = Files.writeString(
+                directory.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
+        List<String> arguments = new ArrayList<>(List.of("receipt", file.toString(), "--genesis", document.toString()));
+        arguments.addAll(List.of(options));
+        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        return SetupCommands.run(arguments, out, out);
+    }
+
+    private String text() {
+        return said.toString(StandardCharsets.UTF_8);
+    }
+}
