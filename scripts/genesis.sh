@@ -51,6 +51,8 @@ genesis_prepare() {
         [ "$number" -le "$MAX_NODES" ] || break
         mkdir -p "$home/node-$number"
         [ -e "$home/node-$number/node.key" ] || (umask 077 && printf '%s\n' "$key" >"$home/node-$number/node.key")
+        # Keys that were made just now have never voted.
+        [ -z "$quorum" ] || : >"$home/node-$number/first-start"
     done
 }
 

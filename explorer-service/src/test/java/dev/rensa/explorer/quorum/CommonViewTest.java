@@ -64,6 +64,7 @@ class CommonViewTest {
             long epoch, long finalHeight, @Nullable String problem, EvidenceView... evidence) {
         return new ValidatorsView(
                 epoch,
+                null,
                 1,
                 0,
                 finalHeight + 1,

@@ -133,9 +133,10 @@ public final class NodeClient {
         return http.get("/validators", ValidatorsView.class);
     }
 
-    /** Lets this validator vote for a node to be one of the validators, or to be none. */
+    /** Lets this validator vote for a node to be one of the validators, or to be none, connected or not. */
     public ValidatorsView voteFor(String nodeKey, boolean shouldBeValidator) {
-        return http.call(shouldBeValidator ? "PUT" : "DELETE", "/validators/" + nodeKey, ValidatorsView.class);
+        return http.call(
+                shouldBeValidator ? "PUT" : "DELETE", "/validators/" + nodeKey + "?force=true", ValidatorsView.class);
     }
 
     /** Proof that a transaction is final, as the node writes it. */

@@ -70,6 +70,7 @@ final class ParameterDescriptions {
                             "Only check the transaction and report the result; it is not added to the mempool",
                             true,
                             schema -> {})),
+            Map.entry("force", new Meaning("Vote even if the change could stop the network", false, schema -> {})),
             Map.entry(
                     "nodeKey",
                     new Meaning("A node's key, 64 hexadecimal digits: `nodeKey` of its status", SOME_ID, like(HASH))),

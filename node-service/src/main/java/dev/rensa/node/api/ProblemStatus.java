@@ -30,7 +30,9 @@ final class ProblemStatus {
                     REPLACED,
                     NOT_MINING_MODE,
                     LAB_OFF,
-                    NOT_A_VALIDATOR -> 409;
+                    NOT_A_VALIDATOR,
+                    BALLOT_OPEN,
+                    UNSAFE_CHANGE -> 409;
             case SIZE_LIMIT, BODY_TOO_LARGE -> 413;
             // Well-formed, but breaks a rule of the network.
             case WRONG_NETWORK,

@@ -28,13 +28,13 @@ public class QuorumResource implements QuorumApi {
     }
 
     @Override
-    public CompletionStage<ValidatorsView> addValidator(String nodeKey) {
-        return validators.vote(RequestChecks.nodeKey(nodeKey), true).thenApply(_ -> validators.view());
+    public CompletionStage<ValidatorsView> addValidator(String nodeKey, boolean force) {
+        return validators.vote(RequestChecks.nodeKey(nodeKey), true, force).thenApply(_ -> validators.view());
     }
 
     @Override
-    public CompletionStage<ValidatorsView> removeValidator(String nodeKey) {
-        return validators.vote(RequestChecks.nodeKey(nodeKey), false).thenApply(_ -> validators.view());
+    public CompletionStage<ValidatorsView> removeValidator(String nodeKey, boolean force) {
+        return validators.vote(RequestChecks.nodeKey(nodeKey), false, force).thenApply(_ -> validators.view());
     }
 
     @Override

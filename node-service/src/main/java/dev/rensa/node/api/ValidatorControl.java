@@ -31,8 +31,12 @@ public interface ValidatorControl {
      */
     Optional<Receipt> receipt(Block block, int index);
 
-    /** Votes to add a node to the validators, or to remove it. */
-    CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator);
+    /**
+     * Votes to add a node to the validators, or to remove it.
+     *
+     * @param isForced whether to vote even if the change could stop the network
+     */
+    CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator, boolean isForced);
 
     /** Lets this validator vote without its history. */
     CompletionStage<Void> resume();

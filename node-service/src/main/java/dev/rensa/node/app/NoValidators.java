@@ -41,7 +41,7 @@ final class NoValidators implements ValidatorControl {
     }
 
     @Override
-    public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator) {
+    public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator, boolean isForced) {
         throw refusal();
     }
 

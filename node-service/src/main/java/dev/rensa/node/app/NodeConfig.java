@@ -31,6 +31,12 @@ public interface NodeConfig {
     /** The network's genesis document; the development network if unset. */
     Optional<Path> genesisFile();
 
+    /**
+     * A recent final block of a quorum network, as {@code HEIGHT:HASH}. The node accepts no chain without it, so the
+     * keys of former validators cannot deceive it.
+     */
+    Optional<String> trustedBlock();
+
     /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
     @WithDefault("false")
     boolean production();

@@ -114,6 +114,7 @@ final class RunningNode {
         } catch (StorageException e) {
             throw new CannotStartException("The chain cannot be opened (rensa.data-dir): " + e.getMessage());
         }
+        config.trustedBlock().ifPresent(setting -> QuorumStart.trust(setting, consensus, chain));
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         NodeEvents events = new NodeEvents(chain, stream, counters, clock);
         this.mempool = new Mempool(chain, NodeSettings.mempool(config), events);
@@ -135,6 +136,7 @@ final class RunningNode {
         QuorumNode.Self self = new QuorumNode.Self(
                 identity.nodeKey().key(), statement -> identity.vote(statement, chain.networkHash()), minerAccount);
         this.quorum = consensus.map(votes -> takePart(votes, self, clock, stream, counters));
+        quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
         this.validatorLab = config.lab().enabled()
                 ? quorum.map(it -> new ValidatorLab(it, consensus.orElseThrow(), self, storage))
                 : Optional.empty();

@@ -26,6 +26,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +105,7 @@ final class RunningValidatorControl implements ValidatorControl {
                 .collect(Collectors.toSet());
         return new ValidatorsView(
                 state.epoch(),
+                validators.epochId(state.epoch()).toHex(),
                 validators.quorum(),
                 validators.tolerated(),
                 standing.slot(),
@@ -156,24 +159,30 @@ final class RunningValidatorControl implements ValidatorControl {
     }
 
     @Override
-    public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator) {
-        return order(() -> quorum.wish(node.key(), shouldBeValidator));
+    public CompletionStage<Void> vote(NodeKey node, boolean shouldBeValidator, boolean isForced) {
+        return order(() -> quorum.riskOf(node.key(), shouldBeValidator)
+                .filter(_ -> !isForced)
+                .or(() -> quorum.wish(node.key(), shouldBeValidator)));
     }
 
     @Override
     public CompletionStage<Void> resume() {
-        return order(quorum::permitVoting);
+        return order(() -> {
+            quorum.permitVoting();
+            return Optional.empty();
+        });
     }
 
-    private CompletionStage<Void> order(Runnable deed) {
+    /** Runs a command that may refuse. */
+    private CompletionStage<Void> order(Supplier<Optional<Rejection>> deed) {
         if (!isValidator()) {
             throw new ProblemException(
                     RejectionReason.NOT_A_VALIDATOR,
                     "this node is not a validator, so it has no vote: ask a validator (see /validators)");
         }
-        return writer.call(() -> {
-            deed.run();
-            return null;
-        });
+        return writer.call(deed)
+                .thenAccept(refusal -> refusal.ifPresent(why -> {
+                    throw new ProblemException(why.reason(), why.detail());
+                }));
     }
 }

@@ -121,6 +121,11 @@ public final class Chain implements ChainView {
         return guard.writing(() -> intake().accept(offered, false, nowMillis));
     }
 
+    /** See {@link Consensus#trustedHeight}. */
+    public long trustedHeight() {
+        return consensus.trustedHeight();
+    }
+
     /** Validates headers on top of a branch that showed too little work so far. Nothing is stored. */
     public HeaderOutcome extend(HeaderBranch branch, List<BlockHeader> offered, long nowMillis) {
         return guard.writing(() -> intake().extend(branch, offered, nowMillis));

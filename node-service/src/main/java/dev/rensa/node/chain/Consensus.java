@@ -29,6 +29,11 @@ public interface Consensus {
     /** R-H6: the block's time against the local clock. */
     Optional<Rejection> checkClock(BlockHeader header, long nowMillis);
 
+    /** Headers are stored only if their branch is known to reach this height. {@link #checkProof} judges it there. */
+    default long trustedHeight() {
+        return 0;
+    }
+
     /**
      * Validates new consecutive headers that already satisfy all other rules.
      *

@@ -76,8 +76,12 @@ public final class HeaderBranch {
         return milestones;
     }
 
-    /** Whether it is so long that it is not followed any further. */
-    public boolean isEndless() {
-        return milestones.size() >= MAX_MILESTONES;
+    /**
+     * Whether it is so long that it is not followed any further.
+     *
+     * @param trustedHeight a height that the true chain is known to have
+     */
+    public boolean isEndless(long trustedHeight) {
+        return milestones.size() >= MAX_MILESTONES + trustedHeight / 1_000;
     }
 }

@@ -89,7 +89,7 @@ final class HeaderIntake {
                             ? rejected(offered, forkChoice.refuse(tip))
                             : new HeaderOutcome.Unproven(below.extendedBy(added)));
         }
-        return forkChoice.isWorthStoring(tip)
+        return forkChoice.isWorthStoring(tip) && tip.height() >= consensus.trustedHeight()
                 ? Optional.empty()
                 : Optional.of(new HeaderOutcome.Unproven(below.extendedBy(added)));
     }

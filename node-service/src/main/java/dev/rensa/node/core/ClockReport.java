@@ -49,10 +49,10 @@ public record ClockReport(State state, OptionalLong offsetMillis, int peers, lon
         switch (state) {
             case AHEAD ->
                 sentences.add("This node's clock is " + off + " ahead of its peers' clocks" + compared
-                        + ", so they refuse its blocks. Set the clock of this machine.");
+                        + ", so they refuse any block that it mines. Set the clock of this machine.");
             case BEHIND ->
                 sentences.add("This node's clock is " + off + " behind its peers' clocks" + compared
-                        + ", so it refuses their blocks. Set the clock of this machine.");
+                        + ", so it refuses any block that they mine. Set the clock of this machine.");
             case DIFFERS ->
                 sentences.add("This node's clock is " + off + (offsetMillis.orElse(0) > 0 ? " ahead of" : " behind")
                         + " its peers' clocks" + compared

@@ -47,7 +47,8 @@ final class ClockWatch {
                 .filter(link -> link.clockAheadMillis().isPresent() && heard.add(placeOf(link)))
                 .map(link -> -link.clockAheadMillis().orElse(0))
                 .toList();
-        report = judge(offsets, chain.blockedMillis(clock.millis()));
+        // R-H6 does not apply to quorum networks.
+        report = judge(offsets, chain.genesis().quorum().isPresent() ? 0 : chain.blockedMillis(clock.millis()));
     }
 
     /**

@@ -227,14 +227,11 @@ public final class CompactBlocks {
         return tried;
     }
 
-    /** Receives the missing transactions. */
+    /**
+     * Receives the missing transactions. The transport refuses a response without a request, so an unknown one is late.
+     */
     public void received(PeerLink link, Message.BlockTransactions answer) {
         if (!requests.remove(new Request(link.key(), answer.block()))) {
-            link.penalise(
-                    10,
-                    new Rejection(
-                            RejectionReason.UNEXPECTED_MESSAGE,
-                            "the peer sent block transactions that were not requested"));
             return;
         }
         late.remove(link.key());

@@ -7,49 +7,76 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
- * This validator's votes that are still relevant, and the block that it last voted for. Votes are written to disk
- * before they are sent, so the validator does not contradict itself after a crash. Writer thread only.
+ * This validator's history: its votes since the newest final block, with the certificates and blocks that they depend
+ * on. Votes are on the disk before they are sent, so the validator does not contradict itself after a crash.
+ * Certificates and blocks are in the same write, because after a power failure they may exist nowhere else. Writer
+ * thread only.
  */
 final class OwnVotes {
-    private static final byte[] VOTES_KEY = "quorum-votes".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] BLOCK_KEY = "quorum-block".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] VOTES_KEY = key("quorum-votes");
+    private static final byte[] VOTER_KEY = key("quorum-voter");
+    private static final byte[] CERTIFICATES_KEY = key("quorum-certificates");
+    private static final byte[] BLOCK_KEY = key("quorum-block");
+    private static final byte[] EARLIER_BLOCKS_KEY = key("quorum-earlier-blocks");
 
     private final ChainStorage storage;
+    private final PublicKey self;
     private final List<Vote> votes = new ArrayList<>();
 
-    /** Whether this validator has ever voted with this storage. */
-    private boolean known;
+    /** Whether the storage has a history of this key. A copy of another node's storage has none. */
+    private boolean isKnown;
 
-    /** Lowest slot in which it may vote. */
+    /** Lowest slot of the epoch in which it may vote. */
     private long fromSlot;
 
     private long highestSlot;
+    private Optional<Hash> epoch = Optional.empty();
+    private boolean mayHaveEarlierBlocks = true;
 
-    OwnVotes(ChainStorage storage) {
+    OwnVotes(ChainStorage storage, PublicKey self) {
         this.storage = storage;
+        this.self = self;
         byte[] stored = storage.get(Column.META, VOTES_KEY);
-        if (stored != null) {
-            known = true;
-            ByteReader.decodeAll(stored, reader -> {
-                fromSlot = reader.readU63();
-                highestSlot = reader.readU63();
-                votes.addAll(reader.readList(Integer.MAX_VALUE, Vote.BYTES, Vote::read));
-                return votes;
-            });
+        byte[] voter = storage.get(Column.META, VOTER_KEY);
+        if (stored != null && (voter == null || PublicKey.of(voter).equals(self))) {
+            ByteReader.decodeAll(stored, this::read);
         }
     }
 
-    /** Whether a vote history exists. It is missing after the loss of a volume. */
+    private List<Vote> read(ByteReader reader) {
+        long from = reader.readU63();
+        long highest = reader.readU63();
+        List<Vote> stored = reader.readList(Integer.MAX_VALUE, Vote.BYTES, Vote::read);
+        if (stored.stream().allMatch(vote -> vote.validator().equals(self))) {
+            isKnown = true;
+            fromSlot = from;
+            highestSlot = highest;
+            votes.addAll(stored);
+            epoch = stored.stream().findFirst().map(vote -> vote.statement().epoch());
+        }
+        return stored;
+    }
+
+    /** Whether anything of a history is stored. */
     boolean isKnown() {
-        return known;
+        return isKnown;
+    }
+
+    /** Whether no lost vote matters: none was lost, or the validator has waited and has voted since. */
+    boolean isComplete() {
+        return isKnown && highestSlot >= fromSlot;
     }
 
     long highestSlot() {
@@ -60,50 +87,106 @@ final class OwnVotes {
         return fromSlot;
     }
 
-    /** The block that this validator voted for last. */
-    Optional<Block> block() {
-        return Optional.ofNullable(storage.get(Column.META, BLOCK_KEY)).map(Block::decode);
+    /** The stored blocks. Some may be outdated. */
+    List<Block> blocks() {
+        List<Block> blocks = new ArrayList<>(
+                list(EARLIER_BLOCKS_KEY, reader -> Block.decode(reader.readBytes(Math.toIntExact(reader.readU63())))));
+        Optional.ofNullable(storage.get(Column.META, BLOCK_KEY))
+                .map(Block::decode)
+                .ifPresent(blocks::add);
+        return blocks;
     }
 
-    Optional<Vote> find(long slot, VoteKind kind) {
+    /** The stored certificates, by ascending slot. Some may be outdated. */
+    List<Certificate> certificates() {
+        return list(CERTIFICATES_KEY, Certificate::read);
+    }
+
+    private <T> List<T> list(byte[] key, Function<ByteReader, T> element) {
+        byte[] stored = storage.get(Column.META, key);
+        return stored == null
+                ? List.of()
+                : ByteReader.decodeAll(stored, reader -> reader.readList(Integer.MAX_VALUE, Long.BYTES, element));
+    }
+
+    boolean has(long slot, VoteKind kind) {
         return votes.stream()
-                .filter(vote ->
-                        vote.statement().slot() == slot && vote.statement().kind() == kind)
-                .findFirst();
+                .anyMatch(vote ->
+                        vote.statement().slot() == slot && vote.statement().kind() == kind);
     }
 
     List<Vote> all() {
         return List.copyOf(votes);
     }
 
-    /** Starts or continues the vote history, and permits voting from the given slot. */
-    void permitFrom(long slot) {
+    /**
+     * Permits voting from a slot.
+     *
+     * @param slot 0 if no vote was lost
+     * @param recovered lost votes that peers have returned
+     */
+    void permitFrom(long slot, List<Vote> recovered) {
+        recovered.stream().filter(vote -> !votes.contains(vote)).forEach(votes::add);
         fromSlot = slot;
-        known = true;
+        if (slot > 0) {
+            highestSlot = Math.min(highestSlot, slot - 1);
+        }
+        isKnown = true;
         save(new StorageBatch());
     }
 
-    /** Writes votes to the disk, and the block that one of them notarizes. */
-    void add(List<Vote> cast, Optional<Block> notarized) {
+    /**
+     * Writes votes to the disk.
+     *
+     * @param certificates all since the newest final block
+     * @param notarized the block that one of the votes notarizes
+     * @param earlier other blocks that can still become final
+     */
+    void add(List<Vote> cast, List<Certificate> certificates, Optional<Block> notarized, List<Block> earlier) {
         votes.addAll(cast);
         cast.forEach(
                 vote -> highestSlot = Math.max(highestSlot, vote.statement().slot()));
         StorageBatch batch = new StorageBatch();
-        notarized.ifPresent(block -> batch.put(Column.META, BLOCK_KEY, block.toBytes()));
+        batch.put(Column.META, CERTIFICATES_KEY, bytes(certificates, (writer, each) -> each.write(writer)));
+        notarized.ifPresent(block -> {
+            batch.put(Column.META, BLOCK_KEY, block.toBytes());
+            if (mayHaveEarlierBlocks || !earlier.isEmpty()) {
+                batch.put(Column.META, EARLIER_BLOCKS_KEY, bytes(earlier, OwnVotes::write));
+            }
+            mayHaveEarlierBlocks = !earlier.isEmpty();
+        });
         save(batch);
+    }
+
+    private static void write(ByteWriter writer, Block block) {
+        byte[] bytes = block.toBytes();
+        writer.writeU63(bytes.length).writeBytes(bytes);
+    }
+
+    private static <T> byte[] bytes(List<T> list, BiConsumer<ByteWriter, T> element) {
+        return new ByteWriter(512).writeList(list, element).toBytes();
     }
 
     private void save(StorageBatch batch) {
         ByteWriter writer = new ByteWriter(2 * Long.BYTES + Integer.BYTES + votes.size() * Vote.BYTES);
         writer.writeU63(fromSlot).writeU63(highestSlot).writeList(votes, (w, vote) -> vote.write(w));
-        storage.commit(batch.put(Column.META, VOTES_KEY, writer.toBytes()));
+        storage.commit(batch.put(Column.META, VOTES_KEY, writer.toBytes()).put(Column.META, VOTER_KEY, self.toBytes()));
         storage.sync();
     }
 
     /** Forgets the votes of earlier slots and epochs. The next write removes them from the disk. */
     void keepOnlyAfter(EpochState state) {
-        Hash epoch = state.epochId();
+        Hash present = state.epochId();
+        // A new epoch may begin with a slot below the one that the validator waited for.
+        if (isComplete() && !epoch.orElse(present).equals(present)) {
+            fromSlot = 0;
+        }
+        epoch = Optional.of(present);
         votes.removeIf(vote -> vote.statement().slot() <= state.tipSlot()
-                || !vote.statement().epoch().equals(epoch));
+                || !vote.statement().epoch().equals(present));
+    }
+
+    private static byte[] key(String name) {
+        return name.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -13,7 +13,8 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
-import java.time.InstantSource;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ final class ProposalRules {
     private final VotingConsensus consensus;
     private final Mempool mempool;
     private final SignatureChecks checks;
-    private final InstantSource clock;
+    private final ValidatorClock clock;
     private final Timers timers;
 
     ProposalRules(
@@ -38,7 +39,7 @@ final class ProposalRules {
             VotingConsensus consensus,
             Mempool mempool,
             SignatureChecks checks,
-            InstantSource clock,
+            ValidatorClock clock,
             Timers timers) {
         this.chain = chain;
         this.consensus = consensus;
@@ -69,7 +70,7 @@ final class ProposalRules {
     }
 
     /** See {@link ValidatorHost#judge}. */
-    void judge(Block block, Consumer<Boolean> whenDone) {
+    void judge(Block block, Consumer<Optional<Rejection>> whenDone) {
         checks.check(
                 () -> chain.prepare(block),
                 prepared -> prepared instanceof PreparedBlock.Sound(CheckedBlock checked)
@@ -77,27 +78,40 @@ final class ProposalRules {
                                 .filter(transaction -> !mempool.contains(transaction.id()))
                                 .toList()
                         : List.of(),
-                (prepared, valid) -> judge(prepared, valid, whenDone));
+                (prepared, valid) -> judge(block.header(), prepared, areAll(valid), whenDone));
     }
 
-    private void judge(PreparedBlock prepared, boolean[] signatures, Consumer<Boolean> whenDone) {
-        if (!(prepared instanceof PreparedBlock.Sound(CheckedBlock checked)) || !areAll(signatures)) {
-            whenDone.accept(false);
-            return;
-        }
-        BlockHeader header = checked.block().header();
-        if (!header.parent().equals(chain.head().hash())) {
+    private void judge(
+            BlockHeader header, PreparedBlock prepared, boolean isSigned, Consumer<Optional<Rejection>> whenDone) {
+        if (!header.parent().equals(consensus.state().tip())) {
             return;
         }
         if (!chain.isTemplateReady()) {
             // The state root is still being computed.
-            timers.after(ROOT_POLL_MILLIS, () -> judge(prepared, signatures, whenDone));
+            timers.after(ROOT_POLL_MILLIS, () -> judge(header, prepared, isSigned, whenDone));
             return;
         }
-        boolean isInTime = header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS;
-        whenDone.accept(isInTime
-                && consensus.isTruthful(consensus.state(), header)
-                && chain.tryOut(checked, clock.millis()).isEmpty());
+        whenDone.accept(
+                switch (prepared) {
+                    case PreparedBlock.Mismatched mismatched -> Optional.of(mismatched.rejection());
+                    case PreparedBlock.Broken broken -> Optional.of(broken.rejection());
+                    case PreparedBlock.Sound(CheckedBlock checked) -> judge(checked, isSigned);
+                });
+    }
+
+    private Optional<Rejection> judge(CheckedBlock checked, boolean isSigned) {
+        if (!isSigned) {
+            return Optional.of(new Rejection(
+                    RejectionReason.INVALID_TRANSACTION, "a transaction of the proposed block has a wrong signature"));
+        }
+        return consensus
+                .checkEpochFlag(consensus.state(), checked.block().header())
+                .or(() -> chain.tryOut(checked, clock.millis()));
+    }
+
+    /** See {@link ValidatorHost#isInTime}. */
+    boolean isInTime(BlockHeader header) {
+        return header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS;
     }
 
     private static boolean areAll(boolean[] values) {

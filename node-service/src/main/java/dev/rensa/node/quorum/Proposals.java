@@ -5,38 +5,79 @@ import dev.rensa.node.gossip.Rebuild;
 import dev.rensa.node.gossip.ShortIdKey;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
  * Sends proposed blocks as short ids of their transactions, and rebuilds received proposals from the mempool. Missing
- * transactions are requested from the sender. Writer thread only.
+ * transactions are requested from the sender. A block is rebuilt only after a vote or certificate has named it. Until
+ * then only the newest compact form of each validator is kept. Writer thread only.
  */
 final class Proposals {
 
-    /** Maximum number of blocks being rebuilt. Validators propose fewer than this during one rebuild. */
-    private static final int MAX_OPEN = 32;
+    /** How long to wait for a block after its votes arrive, before requesting it. */
+    private static final long ARRIVAL_MILLIS = 150;
+
+    /** The first pause before a block is requested again. It doubles, so that requests do not crowd a slow link. */
+    private static final long MIN_PAUSE_MILLIS = 500;
+
+    private static final long MAX_PAUSE_MILLIS = 4_000;
+
+    /** Unanswered requests that are remembered per peer: those of several minutes. */
+    private static final int MAX_OWED = 64;
 
     private final Mempool mempool;
     private final RandomGenerator random;
+    private final BiConsumer<Block, PublicKey> arrivals;
 
-    /** Oldest first. A peer that repeats a proposal is asked again, and owes one response for each request. */
-    private final List<Request> open = new ArrayList<>();
+    private final Map<PeerLink, Offer> offers = new LinkedHashMap<>();
+    private final Map<BlockHash, Search> searches = new HashMap<>();
 
-    private record Request(NodeKey peer, Rebuild rebuild) {}
+    /** Oldest first. A peer owes one response for each request, also after the search has ended. */
+    private final Map<PeerLink, Deque<BlockHash>> owed = new HashMap<>();
 
-    Proposals(Mempool mempool, RandomGenerator random) {
+    private record Offer(BlockHash hash, Message.CompactBlock compact) {}
+
+    /** The attempts to get one block. */
+    private static final class Search {
+        private final Map<PeerLink, Rebuild> rebuilds = new HashMap<>();
+
+        /** Each attempt reads the whole mempool, so a peer has one per request. */
+        private final Set<PeerLink> tried = new HashSet<>();
+
+        private long askMillis;
+        private long pauseMillis = MIN_PAUSE_MILLIS;
+
+        Search(long askMillis) {
+            this.askMillis = askMillis;
+        }
+    }
+
+    /**
+     * Begins without peers.
+     *
+     * @param arrivals takes each rebuilt block and its sender
+     */
+    Proposals(Mempool mempool, RandomGenerator random, BiConsumer<Block, PublicKey> arrivals) {
         this.mempool = mempool;
         this.random = random;
+        this.arrivals = arrivals;
     }
 
     /** The message for a block on top of the head. */
@@ -50,52 +91,99 @@ final class Proposals {
         return new Message.CompactBlock(block.header(), work, salt, ShortIds.of(ids), List.of());
     }
 
-    /** Starts to rebuild a block. Returns empty while transactions are missing. */
-    Optional<Block> received(PeerLink link, Message.CompactBlock compact) {
-        Rebuild rebuild = new Rebuild(compact, compact.header().hash(), random.nextLong());
+    /** Keeps a validator's compact block in place of its previous one. */
+    void received(PeerLink link, Message.CompactBlock compact) {
+        offers.put(link, new Offer(compact.header().hash(), compact));
+    }
+
+    /**
+     * Works on getting these blocks on top of the head, and gives up all others.
+     *
+     * @param validators sends a message to all validators
+     */
+    void fetch(List<BlockHash> missing, BlockHash head, long nowMillis, Consumer<QuorumMessage> validators) {
+        searches.keySet().retainAll(missing);
+        for (BlockHash hash : missing) {
+            Search search = searches.computeIfAbsent(hash, _ -> new Search(nowMillis + ARRIVAL_MILLIS));
+            if (!takeOffers(hash, head, search) && nowMillis >= search.askMillis) {
+                search.askMillis = nowMillis + search.pauseMillis;
+                search.pauseMillis = Math.min(MAX_PAUSE_MILLIS, 2 * search.pauseMillis);
+                search.tried.clear();
+                validators.accept(new QuorumMessage.GetProposal(hash));
+            }
+        }
+    }
+
+    /** Returns whether the block has arrived. */
+    private boolean takeOffers(BlockHash hash, BlockHash head, Search search) {
+        for (PeerLink link : List.copyOf(offers.keySet())) {
+            Offer offer = offers.get(link);
+            if (offer != null
+                    && offer.hash().equals(hash)
+                    && offer.compact().header().parent().equals(head)
+                    && search.tried.add(link)) {
+                offers.remove(link);
+                Rebuild rebuild = search.rebuilds.computeIfAbsent(link, _ -> begin(offer));
+                if (!rebuild.isComplete()) {
+                    ask(link, rebuild);
+                } else if (end(search, link, rebuild)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private Rebuild begin(Offer offer) {
+        Rebuild rebuild = new Rebuild(offer.compact(), offer.hash(), random.nextLong());
         if (!rebuild.isAmbiguous() && !rebuild.isComplete()) {
             mempool.visit(rebuild::offer);
         }
-        if (rebuild.isComplete()) {
-            return Optional.of(rebuild.block()).filter(Proposals::isWhole);
-        }
+        return rebuild;
+    }
+
+    private void ask(PeerLink link, Rebuild rebuild) {
         if (link.send(new Message.GetBlockTransactions(rebuild.hash(), rebuild.missingPlaces()))) {
-            open.add(new Request(link.key(), rebuild));
-            if (open.size() > MAX_OPEN) {
-                open.removeFirst();
+            Deque<BlockHash> requests = owed.computeIfAbsent(link, _ -> new ArrayDeque<>());
+            requests.add(rebuild.hash());
+            if (requests.size() > MAX_OWED) {
+                requests.remove();
             }
         }
-        return Optional.empty();
     }
 
-    boolean isExpected(PeerLink link, BlockHash block) {
-        return oldest(link, block).isPresent();
+    /** Takes the response to a request of this class. Returns false for any other response. */
+    boolean received(PeerLink link, Message.BlockTransactions answer) {
+        Deque<BlockHash> requests = owed.get(link);
+        if (requests == null || !requests.remove(answer.block())) {
+            return false;
+        }
+        Search search = searches.get(answer.block());
+        Rebuild rebuild = search == null ? null : search.rebuilds.remove(link);
+        if (search != null && rebuild != null && rebuild.complete(answer.transactions())) {
+            end(search, link, rebuild);
+        }
+        return true;
     }
 
-    private Optional<Request> oldest(PeerLink link, BlockHash block) {
-        return open.stream()
-                .filter(request -> request.peer().equals(link.key())
-                        && request.rebuild().hash().equals(block))
-                .findFirst();
+    /** Returns false if the root is wrong. A different local transaction may have had the same short id. */
+    private boolean end(Search search, PeerLink link, Rebuild rebuild) {
+        search.rebuilds.remove(link);
+        Block block = rebuild.block();
+        boolean isWhole = block.computedRoot().equals(block.header().transactionsRoot());
+        if (isWhole) {
+            arrivals.accept(block, link.key().key());
+        }
+        return isWhole;
     }
 
-    /** Completes a block; empty if these are not its transactions. */
-    Optional<Block> received(PeerLink link, Message.BlockTransactions answer) {
-        Optional<Request> request = oldest(link, answer.block());
-        request.ifPresent(open::remove);
-        return request.map(Request::rebuild)
-                .filter(rebuild -> rebuild.complete(answer.transactions()))
-                .map(Rebuild::block)
-                .filter(Proposals::isWhole);
-    }
-
-    /** A different local transaction may have had the same short id. */
-    private static boolean isWhole(Block block) {
-        return block.computedRoot().equals(block.header().transactionsRoot());
-    }
-
-    void disconnected(NodeKey peer) {
-        open.removeIf(request -> request.peer().equals(peer));
+    void disconnected(PeerLink link) {
+        offers.remove(link);
+        owed.remove(link);
+        for (Search search : searches.values()) {
+            search.rebuilds.remove(link);
+            search.tried.remove(link);
+        }
     }
 
     /** Answers a request for transactions of a proposed block. */

@@ -73,6 +73,14 @@ sealed interface QuorumMessage {
         return ByteReader.decodeAll(bytes, QuorumMessage::read);
     }
 
+    private static boolean readFlag(ByteReader reader) {
+        int flag = reader.readU8();
+        if (flag > 1) {
+            throw new MalformedException(RejectionReason.NOT_CANONICAL, "the flag of a position is " + flag);
+        }
+        return flag == 1;
+    }
+
     private static QuorumMessage read(ByteReader reader) {
         int type = reader.readU8();
         return switch (type) {
@@ -80,7 +88,7 @@ sealed interface QuorumMessage {
             case 2 ->
                 new Certificates(reader.readList(MAX_CERTIFICATES, Statement.BYTES + Long.BYTES, Certificate::read));
             case 3 -> new GetProposal(reader.readFixed(BlockHash.LENGTH, BlockHash::of));
-            case 4 -> new Position(reader.readU63(), reader.readU63(), reader.readU8() == 1);
+            case 4 -> new Position(reader.readU63(), reader.readU63(), readFlag(reader));
             default ->
                 throw new MalformedException(
                         RejectionReason.UNKNOWN_VERSION, "consensus message type " + type + " is unknown");

@@ -1,28 +1,26 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.BlockEntry;
+import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.ChainStorage;
 import dev.rensa.node.chain.SignatureChecks;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
 import dev.rensa.node.peer.PeerEvents;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
-import dev.rensa.protocol.quorum.VoteKind;
 import dev.rensa.protocol.verdict.Rejection;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,22 +33,14 @@ import java.util.random.RandomGenerator;
  */
 public final class QuorumNode implements PeerEvents, ValidatorHost {
 
-    /** Certificates that are kept for the headers which a peer sends next. */
-    private static final int MAX_OFFERED = 4_096;
-
-    /** How long to wait for a block after its votes arrive, before requesting it. */
-    private static final long ARRIVAL_MILLIS = 150;
-
-    /** Pause before a block is asked for again. */
-    private static final long REQUEST_MILLIS = 500;
-
     private final Chain chain;
     private final VotingConsensus consensus;
     private final Mempool mempool;
     private final ProposalRules blocks;
     private final PeerEvents node;
     private final Consumer<Block> finalBlocks;
-    private final PublicKey rewards;
+    private final Self self;
+    private final ValidatorClock clock;
     private final LongSupplier monotonicMillis;
     private final Timers timers;
     private final long tickMillis;
@@ -58,12 +48,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final OwnVotes own;
     private final Validator validator;
 
-    private final Map<PeerLink, CertifiedLink> links = new LinkedHashMap<>();
-    private final Map<NodeKey, Map<BlockHash, Certificate>> offered = new HashMap<>();
-    private final Map<BlockHash, Long> requested = new HashMap<>();
+    private final QuorumPeers peers;
+    private final ConsensusInbox inbox;
     private final Ballot ballot;
     private final Evidence evidence;
-    private final StallDetector stalls = new StallDetector();
+    private final StallDetector stalls;
     private volatile ConsensusRole standing;
 
     /**
@@ -105,17 +94,18 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
-        this.blocks = new ProposalRules(chain, consensus, mempool, checks, time.clock(), time.timers());
+        this.clock = new ValidatorClock(time.clock());
+        this.blocks = new ProposalRules(chain, consensus, mempool, checks, clock, time.timers());
         this.node = node;
         this.finalBlocks = finalBlocks;
-        this.rewards = self.rewards();
+        this.self = self;
+        this.peers = new QuorumPeers(consensus);
         this.monotonicMillis = time.monotonicMillis();
         this.timers = time.timers();
         this.tickMillis = Math.clamp(chain.genesis().spacingMillis() / 20, 5, 50);
-        this.proposals = new Proposals(mempool, random);
         this.ballot = new Ballot(storage);
         this.evidence = new Evidence(storage);
-        this.own = new OwnVotes(storage);
+        this.own = new OwnVotes(storage, self.key());
         this.validator = new Validator(
                 chain.networkHash(),
                 chain.genesis(),
@@ -125,54 +115,67 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 consensus.state(),
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
+        this.proposals = new Proposals(mempool, random, validator::proposed);
+        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, random);
+        this.stalls = new StallDetector(self.key(), validator);
         this.standing = new ConsensusRole(false, false, 0, Optional.empty());
+    }
+
+    /**
+     * Records that this node's key has never voted on this network, so that it need not wait for the others. Call it
+     * before {@link #start}. It has no effect on a storage with a history.
+     */
+    public void markFirstStart() {
+        if (!own.isKnown()) {
+            own.permitFrom(0, List.of());
+        }
     }
 
     /** Starts participating in the consensus. Call it once. */
     public void start() {
         validator.start();
-        own.block().filter(this::lacksBody).ifPresent(finalBlocks);
         tick();
-    }
-
-    /**
-     * A crash can leave the header of a final block without its body. The only copies may then be those that
-     * validators stored with their votes.
-     */
-    private boolean lacksBody(Block block) {
-        return !chain.isImporting()
-                && block.header().parent().equals(chain.head().hash())
-                && chain.find(block.hash()).isPresent();
     }
 
     private void tick() {
         timers.after(tickMillis, this::tick);
+        Validators validators = consensus.state().validators();
+        List<PeerLink> others = peers.validators();
+        clock.compare(others, validators);
         step();
-        look();
-    }
-
-    private void look() {
-        EpochState state = consensus.state();
-        long present = links.keySet().stream().filter(this::isValidator).count() + (validator.isActive() ? 1 : 0);
         boolean isDue = !chain.isImporting() && hasWork();
         standing = new ConsensusRole(
                 validator.isActive(),
                 validator.isVoting(),
-                validator.slot(),
-                stalls.look(nowMillis(), height(), isDue, state.validators(), present));
+                validator.slots().current(),
+                stalls.look(nowMillis(), height(), isDue, validators, others));
     }
 
     private void step() {
+        if (!isCaughtUp()) {
+            validator.candidates().blocks().stream().filter(this::lacksBody).forEach(finalBlocks);
+        }
         followChain();
         if (isCaughtUp()) {
             validator.step();
         }
     }
 
+    /**
+     * A crash or a malicious peer can leave the header of a final block without its body. The only copies may then be
+     * those that validators have kept with their votes.
+     */
+    private boolean lacksBody(Block block) {
+        return !chain.isImporting()
+                && block.header().parent().equals(chain.head().hash())
+                && chain.find(block.hash()).map(BlockEntry::state).equals(Optional.of(BlockState.HEADER_ONLY));
+    }
+
     /** Final blocks may also come from other nodes. */
     private void followChain() {
         if (isCaughtUp()) {
             validator.headMoved(consensus.state());
+            ballot.spend(consensus.state().validators());
         }
     }
 
@@ -181,9 +184,18 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 && chain.head().hash().equals(consensus.state().tip());
     }
 
-    /** Votes to add a node to the validators or to remove it. */
-    public void wish(PublicKey key, boolean shouldBeValidator) {
-        ballot.set(key, shouldBeValidator);
+    /** Votes to add a node to the validators or to remove it. Returns the reason if the vote is refused. */
+    public Optional<Rejection> wish(PublicKey key, boolean shouldBeValidator) {
+        return ballot.wish(key, shouldBeValidator, consensus.state().validators());
+    }
+
+    /** Why such a change could stop the network, judged by this node's connections. */
+    public Optional<Rejection> riskOf(PublicKey key, boolean shouldBeValidator) {
+        return Ballot.riskOf(
+                key,
+                shouldBeValidator,
+                consensus.state().validators(),
+                any -> any.equals(self.key()) || peers.isConnected(any));
     }
 
     /** Allows a validator to vote without its history. The operator confirms that it cannot contradict itself. */
@@ -198,7 +210,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     /** A proposed block on top of the head. */
     Optional<Block> candidate(BlockHash hash) {
-        return validator.candidate(hash);
+        return validator.candidates().find(hash).map(candidate -> candidate.block);
     }
 
     /** The status shown to operators. From any thread. */
@@ -213,119 +225,49 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public void connected(PeerLink link) {
-        CertifiedLink certified = new CertifiedLink(link, consensus);
-        links.put(link, certified);
-        node.connected(certified);
-        if (isValidator(link)) {
-            sendPosition(link, false);
+        node.connected(peers.add(link).certified());
+        if (peers.isValidator(link)) {
+            inbox.sendPosition(link, false);
         }
     }
 
     @Override
     public void disconnected(PeerLink link, Rejection rejection) {
-        CertifiedLink certified = links.remove(link);
-        offered.remove(link.key());
-        proposals.disconnected(link.key());
-        if (certified != null) {
-            node.disconnected(certified, rejection);
-        }
+        proposals.disconnected(link);
+        peers.remove(link).ifPresent(peer -> node.disconnected(peer.certified(), rejection));
     }
 
     @Override
     public void received(PeerLink link, Message message) {
-        CertifiedLink certified = links.get(link);
-        if (certified == null) {
+        QuorumPeer peer = peers.find(link);
+        if (peer == null) {
             return;
         }
         switch (message) {
-            case Message.Consensus consensusMessage -> received(link, consensusMessage);
+            case Message.Consensus content -> inbox.received(link, peer, content, nowMillis());
             case Message.CompactBlock compact
-            when isProposal(link, compact) -> {
+            when isProposal(peer, compact) -> {
                 // A validator may not know yet that it was removed.
-                if (isValidator(link)) {
-                    proposals.received(link, compact).ifPresent(validator::proposed);
+                if (peers.isValidator(link)) {
+                    proposals.received(link, compact);
                 }
             }
-            case Message.BlockTransactions answer
-            when proposals.isExpected(link, answer.block()) ->
-                proposals.received(link, answer).ifPresent(validator::proposed);
+            case Message.BlockTransactions answer when proposals.received(link, answer) -> {}
             case Message.GetBlockTransactions request
-            when validator.candidate(request.block()).isPresent() ->
-                link.send(Proposals.answer(
-                        request, validator.candidate(request.block()).get()));
+            when candidate(request.block()).isPresent() ->
+                link.send(Proposals.answer(request, candidate(request.block()).orElseThrow()));
             default -> {
-                consensus.offer(offered.getOrDefault(link.key(), Map.of()).values());
-                node.received(certified, message);
+                consensus.offer(peer.offered());
+                node.received(peer.certified(), message);
             }
         }
         step();
     }
 
     /** A block without a certificate, which a validator proposes. */
-    private boolean isProposal(PeerLink link, Message.CompactBlock compact) {
+    private boolean isProposal(QuorumPeer peer, Message.CompactBlock compact) {
         BlockHash hash = compact.header().hash();
-        return !offered.getOrDefault(link.key(), Map.of()).containsKey(hash)
-                && chain.find(hash).isEmpty();
-    }
-
-    private void received(PeerLink link, Message.Consensus message) {
-        QuorumMessage content;
-        try {
-            content = QuorumMessage.of(message);
-        } catch (MalformedException e) {
-            link.penalise(100, e.rejection());
-            return;
-        }
-        switch (content) {
-            case QuorumMessage.Votes(var votes) -> votes.forEach(validator::received);
-            case QuorumMessage.Certificates(var certificates) -> received(link, certificates);
-            case QuorumMessage.GetProposal(var block) ->
-                validator.candidate(block).ifPresent(found -> link.send(proposals.compact(found, chain.head())));
-            case QuorumMessage.Position position -> {
-                validator.heard(link.key().key(), position);
-                if (!position.isAnswer()) {
-                    sendNewestCertificate(link, position);
-                    validator.answerTo(link.key().key(), position).forEach(answer -> send(link, answer));
-                    sendPosition(link, true);
-                }
-            }
-        }
-    }
-
-    private void received(PeerLink link, List<Certificate> certificates) {
-        Map<BlockHash, Certificate> known = offered.computeIfAbsent(link.key(), _ -> new LinkedHashMap<>());
-        for (Certificate certificate : certificates) {
-            if (certificate.statement().kind() == VoteKind.FINALIZE) {
-                known.put(certificate.statement().block(), certificate);
-            }
-            if (known.size() > MAX_OFFERED) {
-                known.remove(known.keySet().iterator().next());
-            }
-            validator.received(certificate);
-        }
-    }
-
-    /** The peer may be waiting in a slot that this node has discarded, or have a body that this node lacks. */
-    private void sendNewestCertificate(PeerLink link, QuorumMessage.Position position) {
-        if (position.slot() <= consensus.state().tipSlot() || !isCaughtUp()) {
-            consensus
-                    .certificate(consensus.state().tip())
-                    .ifPresent(certificate -> send(link, new QuorumMessage.Certificates(List.of(certificate))));
-        }
-    }
-
-    private boolean isValidator(PeerLink link) {
-        return consensus.state().validators().contains(link.key().key());
-    }
-
-    private void sendPosition(PeerLink link, boolean isAnswer) {
-        if (!validator.isSilent()) {
-            send(link, validator.position(isAnswer));
-        }
-    }
-
-    private static void send(PeerLink link, QuorumMessage message) {
-        link.send(message.toMessage());
+        return !peer.offered().containsKey(hash) && chain.find(hash).isEmpty();
     }
 
     @Override
@@ -340,7 +282,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public boolean isNewValidator() {
-        return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), validator.self()));
+        return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
     }
 
     @Override
@@ -348,29 +290,40 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         return mempool.view().pending() > 0 || isBallotOpen();
     }
 
-    /** Whether this node's ballot is not on the chain yet. */
+    /** Whether this node's ballot, or its withdrawal, is not on the chain yet. */
     private boolean isBallotOpen() {
         EpochState state = consensus.state();
         PublicKey wish = ballot.against(state.validators());
-        return validator.isActive()
-                && !wish.isZero()
-                && !wish.equals(state.ballots().get(validator.self()));
+        return validator.isActive() && !wish.equals(state.ballots().getOrDefault(self.key(), PublicKey.ZERO));
     }
 
     @Override
     public Optional<Block> draft(long slot) {
-        return blocks.draft(slot, rewards, ballot.against(consensus.state().validators()));
+        return isBallotOpen() && ballot.passes(slot, chain.genesis().isCheckpoint(height() + 1))
+                ? Optional.empty()
+                : blocks.draft(
+                        slot, self.rewards(), ballot.against(consensus.state().validators()));
     }
 
     @Override
-    public void judge(Block block, Consumer<Boolean> whenDone) {
-        blocks.judge(block, whenDone);
+    public void judge(Block block, Consumer<Optional<Rejection>> whenDone) {
+        // The next step must not run inside the present one.
+        blocks.judge(block, whenDone.andThen(_ -> timers.after(0, this::step)));
+    }
+
+    @Override
+    public boolean isInTime(BlockHeader header) {
+        return blocks.isInTime(header);
+    }
+
+    @Override
+    public void blame(PublicKey leader, Rejection rejection) {
+        peers.ban(leader, rejection);
     }
 
     @Override
     public void broadcast(QuorumMessage message) {
-        Message encoded = message.toMessage();
-        links.keySet().stream().filter(this::isValidator).forEach(link -> link.send(encoded));
+        peers.sendToValidators(message.toMessage());
     }
 
     @Override
@@ -379,21 +332,12 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         consensus
                 .certificate(block.header().parent())
                 .ifPresent(certificate -> broadcast(new QuorumMessage.Certificates(List.of(certificate))));
-        Message.CompactBlock compact = proposals.compact(block, chain.head());
-        links.keySet().stream().filter(this::isValidator).forEach(link -> link.send(compact));
+        peers.sendToValidators(proposals.compact(block, chain.head()));
     }
 
     @Override
-    public void request(BlockHash block) {
-        // Votes often arrive before the block.
-        long now = nowMillis();
-        Long askFrom = requested.putIfAbsent(block, now + ARRIVAL_MILLIS);
-        if (askFrom == null || now < askFrom) {
-            return;
-        }
-        requested.clear();
-        requested.put(block, now + REQUEST_MILLIS);
-        broadcast(new QuorumMessage.GetProposal(block));
+    public void fetch(List<BlockHash> missing) {
+        proposals.fetch(missing, chain.head().hash(), nowMillis(), this::broadcast);
     }
 
     @Override

@@ -7,9 +7,11 @@ import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +24,7 @@ final class RecentVotes {
     private static final int KEPT_SLOTS = 256;
 
     private final NavigableMap<Long, Map<Signer, Vote>> slots = new TreeMap<>();
+    private final Set<PublicKey> accused = new HashSet<>();
     private final BlockHash networkHash;
     private final ValidatorEvents events;
 
@@ -35,20 +38,30 @@ final class RecentVotes {
     /** Compares a verified vote with the earlier ones, and keeps it if it is the first of its kind. */
     void add(Vote vote) {
         Statement statement = vote.statement();
-        contradicted(vote).ifPresent(earlier -> events.evidence(/* one= */ earlier, /* other= */ vote));
+        contradicted(vote).ifPresent(earlier -> accuse(earlier, vote));
         slots.computeIfAbsent(statement.slot(), _ -> new HashMap<>())
                 .putIfAbsent(new Signer(statement.epoch(), vote.validator(), statement.kind()), vote);
     }
 
     /**
-     * Compares a vote that is not counted. Its signature is verified only if the vote contradicts another one.
-     *
-     * @return whether the vote is evidence
+     * Compares a vote that is not counted. Its signature is verified only if it would be the first evidence against its
+     * validator, so a peer cannot cause work by repeating it.
      */
-    boolean compare(Vote vote) {
-        Optional<Vote> earlier = contradicted(vote).filter(_ -> vote.isSignedFor(networkHash));
-        earlier.ifPresent(one -> events.evidence(one, vote));
-        return earlier.isPresent();
+    Tally.Outcome compare(Vote vote) {
+        Optional<Vote> earlier = accused.contains(vote.validator()) ? Optional.empty() : contradicted(vote);
+        if (earlier.isEmpty()) {
+            return Tally.Outcome.IGNORED;
+        }
+        if (!vote.isSignedFor(networkHash)) {
+            return Tally.Outcome.FORGED;
+        }
+        accuse(earlier.get(), vote);
+        return Tally.Outcome.EVIDENCE;
+    }
+
+    private void accuse(Vote one, Vote other) {
+        accused.add(one.validator());
+        events.evidence(one, other);
     }
 
     void finalized(long slot) {

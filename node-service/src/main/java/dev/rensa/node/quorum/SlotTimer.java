@@ -7,11 +7,13 @@ import java.util.function.LongSupplier;
 /** Decides when a validator proposes, skips a slot and repeats its votes. Times are monotonic. Writer thread only. */
 final class SlotTimer {
 
-    /** The initial leader timeout. */
-    private static final long TIMEOUT_MILLIS = 2_000;
-
-    /** The maximum timeout. Timeouts grow while no block becomes final. */
-    private static final long MAX_TIMEOUT_MILLIS = 5_000;
+    /**
+     * The leader timeouts. Each expired timeout moves one step up, and each final block one step down. So
+     * the timeout stays long while links are slow.
+     */
+    private static final long[] TIMEOUTS_MILLIS = {
+        2_000, 2_500, 3_000, 3_500, 4_000, 4_500, 5_000, 7_000, 10_000, 15_000, 22_000, 33_000, 50_000, 75_000, 100_000
+    };
 
     /** How long a leader waits for the votes that make a notarized block final, before it proposes the block again. */
     private static final long FINALITY_WAIT_MILLIS = 500;
@@ -23,6 +25,11 @@ final class SlotTimer {
     private final long heartbeatMillis;
     private final LongSupplier now;
 
+    /** Index of the present timeout. */
+    private int timeout;
+
+    private boolean hasTimedOut;
+    private long slot;
     private long slotSinceMillis;
     private OptionalLong busySinceMillis = OptionalLong.empty();
     private long lastBlockMillis;
@@ -37,14 +44,26 @@ final class SlotTimer {
         this.repeatedMillis = lastBlockMillis;
     }
 
-    /** The interval between blocks counts from the proposal of the newest final block. */
-    void blockProposedAt(long millis) {
-        lastBlockMillis = millis;
+    /**
+     * A block became final.
+     *
+     * @param proposedMillis when it was proposed. The interval between blocks counts from then
+     */
+    void finalized(long proposedMillis) {
+        lastBlockMillis = proposedMillis;
+        timeout = Math.max(0, timeout - 1);
+        slot = 0;
     }
 
-    void slotChanged() {
-        slotSinceMillis = now.getAsLong();
-        idle();
+    /** Restarts the timeout if the current slot has changed. */
+    void follow(long current) {
+        if (current != slot) {
+            timeout = Math.min(TIMEOUTS_MILLIS.length - 1, timeout + (hasTimedOut ? 1 : 0));
+            hasTimedOut = false;
+            slot = current;
+            slotSinceMillis = now.getAsLong();
+            idle();
+        }
     }
 
     /** The timeout does not run while there is nothing to decide. */
@@ -69,14 +88,22 @@ final class SlotTimer {
         long since = busySinceMillis.orElseGet(now);
         busySinceMillis = OptionalLong.of(since);
         long begin = slots.undecided().isPresent() ? since : Math.max(since, lastBlockMillis + spacingMillis);
-        long passed = slots.current() - slots.finalSlot() - 1;
-        long timeout = Math.min(MAX_TIMEOUT_MILLIS, TIMEOUT_MILLIS + passed * TIMEOUT_MILLIS / 4);
-        return now.getAsLong() >= begin + (isLeaderAbsent ? 0 : timeout);
+        if (isLeaderAbsent) {
+            return now.getAsLong() >= begin;
+        }
+        boolean hasExpired = now.getAsLong() >= begin + TIMEOUTS_MILLIS[timeout];
+        hasTimedOut |= hasExpired;
+        return hasExpired;
     }
 
-    /** Returns true once per interval while the slot does not change. */
-    boolean takeRepetition() {
-        boolean isDue = now.getAsLong() - Math.max(repeatedMillis, slotSinceMillis) >= REPEAT_MILLIS;
+    /**
+     * Returns true once per interval.
+     *
+     * @param isUrgent false if a change of the slot starts the interval again
+     */
+    boolean takeRepetition(boolean isUrgent) {
+        long since = isUrgent ? repeatedMillis : Math.max(repeatedMillis, slotSinceMillis);
+        boolean isDue = now.getAsLong() - since >= REPEAT_MILLIS;
         if (isDue) {
             repeatedMillis = now.getAsLong();
         }

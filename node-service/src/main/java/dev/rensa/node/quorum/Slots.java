@@ -1,23 +1,30 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /** The slots since the newest final block, up to the first that is not decided. Writer thread only. */
 final class Slots {
 
     /** How far ahead of the current slot votes are kept. */
     static final int AHEAD = 64;
+
+    /** Certificates of one page. An answer has two pages, and stays below 512 KiB with the most validators. */
+    static final int PAGE = 64;
 
     private final NavigableMap<Long, SlotVotes> slots = new TreeMap<>();
     private final Validators validators;
@@ -126,6 +133,34 @@ final class Slots {
         return isNew || block.equals(head);
     }
 
+    /** The block that the leader of the current slot voted for. */
+    Optional<BlockHash> proposal() {
+        return at(current)
+                .vote(validators.leader(current), VoteKind.NOTARIZE)
+                .map(vote -> vote.statement().block());
+    }
+
+    /**
+     * The blocks that a validator needs: the proposal, the notarized ones, and those that it voted for in undecided
+     * slots. Nothing becomes final in a skipped slot, so its block is not needed.
+     */
+    Set<BlockHash> openBlocks(PublicKey self) {
+        Set<BlockHash> blocks = new LinkedHashSet<>();
+        proposal().ifPresent(blocks::add);
+        for (SlotVotes votes : slots.values()) {
+            if (!votes.isSkipped()) {
+                votes.notarized()
+                        .or(() -> votes.vote(self, VoteKind.NOTARIZE)
+                                .map(vote -> vote.statement().block()))
+                        .ifPresent(blocks::add);
+            }
+        }
+        finalization()
+                .ifPresent(certificate -> blocks.add(certificate.statement().block()));
+        blocks.remove(head);
+        return blocks;
+    }
+
     /** The first certificate that a block is final, if there is one. */
     Optional<Certificate> finalization() {
         return slots.values().stream()
@@ -141,11 +176,38 @@ final class Slots {
         return notarized;
     }
 
-    /** The certificates needed by a validator that is still in an earlier slot. */
+    /**
+     * The certificates for a validator that works on a slot: a page from that slot on, and a page of the slots before.
+     * A slot can be both notarized and skipped, and validators that know different halves refuse each other's blocks.
+     * The earlier page is chosen at random, so repeated answers deliver everything.
+     */
+    List<Certificate> certificatesFor(long slot, RandomGenerator random) {
+        List<Certificate> all = certificatesFrom(finalSlot + 1);
+        int passed = all.size() - certificatesFrom(slot).size();
+        int from = passed > PAGE ? PAGE * random.nextInt(Math.ceilDiv(passed, PAGE)) : 0;
+        List<Certificate> pages = new ArrayList<>(all.subList(from, Math.min(passed, from + PAGE)));
+        pages.addAll(all.subList(passed, Math.min(all.size(), passed + PAGE)));
+        return pages;
+    }
+
+    /** All certificates from a slot on, by ascending slot. */
     List<Certificate> certificatesFrom(long slot) {
         List<Certificate> certificates = new ArrayList<>();
         slots.tailMap(slot, true).values().forEach(votes -> certificates.addAll(votes.certificates()));
         return certificates;
+    }
+
+    /** The counted votes of one validator, by ascending slot. */
+    List<Vote> votesOf(PublicKey validator) {
+        return votesAfter(finalSlot).stream()
+                .filter(vote -> vote.validator().equals(validator))
+                .toList();
+    }
+
+    /** Whether a validator has voted in the current slot or the one before. */
+    boolean hasRecentVote(PublicKey validator) {
+        return votesAfter(current - 2).stream()
+                .anyMatch(vote -> vote.validator().equals(validator));
     }
 
     /** Votes for slots after the given slot, to be counted again after the head has moved. */

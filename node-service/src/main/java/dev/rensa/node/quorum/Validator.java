@@ -1,8 +1,10 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.quorum.Candidates.Candidate;
+import dev.rensa.node.quorum.Candidates.Verdict;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
@@ -12,12 +14,9 @@ import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -28,39 +27,21 @@ import java.util.function.Function;
 final class Validator {
 
     private final BlockHash networkHash;
-    private final SlotTimer timer;
-    private final RecentVotes recent;
-    private final Function<Statement, Vote> signer;
     private final PublicKey self;
+    private final Function<Statement, Vote> signer;
     private final OwnVotes own;
     private final ValidatorHost node;
     private final ValidatorEvents events;
-    private final Attendance attendance = new Attendance();
+    private final SlotTimer timer;
+    private final Tally tally;
     private final VotingPermit permit;
+    private final Candidates candidates = new Candidates();
 
-    private EpochState epoch;
-    private Hash epochId;
-    private Slots slots;
-
-    /** Blocks that were proposed on top of the head. */
-    private final Map<BlockHash, Candidate> candidates = new HashMap<>();
-
-    private boolean mayVote;
     private boolean isHalted;
     private boolean isSilent;
 
-    /** A proposed block. */
-    private static final class Candidate {
-        private final Block block;
-        private final long seenMillis;
-        private boolean isValid;
-        private boolean isFinal;
-
-        Candidate(Block block, long seenMillis) {
-            this.block = block;
-            this.seenMillis = seenMillis;
-        }
-    }
+    /** Whether a validator has reported a later slot since this one last asked for certificates. */
+    private boolean isBehind;
 
     Validator(
             BlockHash networkHash,
@@ -72,32 +53,37 @@ final class Validator {
             ValidatorHost node,
             ValidatorEvents events) {
         this.networkHash = networkHash;
-        this.timer = new SlotTimer(genesis, node::nowMillis);
-        this.recent = new RecentVotes(networkHash, events);
         this.self = self;
         this.signer = signer;
         this.own = own;
         this.node = node;
         this.events = events;
-        this.permit = new VotingPermit(own);
-        this.epoch = epoch;
-        this.epochId = epoch.epochId();
-        this.slots = new Slots(epoch.validators(), epoch.tip(), epoch.tipSlot());
+        this.timer = new SlotTimer(genesis, node::nowMillis);
+        this.tally = new Tally(networkHash, epoch, events);
+        this.permit = new VotingPermit(self, own, events);
     }
 
-    /** Restores the votes that this validator cast before its process ended. Call it once. */
+    /** Restores what this validator knew when it last voted. Call it once. */
     void start() {
-        own.keepOnlyAfter(epoch);
-        own.all().forEach(this::count);
-        own.block().ifPresent(this::proposed);
+        own.keepOnlyAfter(tally.epoch());
+        tally.restore(own.certificates(), own.all());
+        own.blocks().forEach(block -> proposed(block, self));
     }
 
     private Validators validators() {
-        return epoch.validators();
+        return tally.epoch().validators();
     }
 
-    PublicKey self() {
-        return self;
+    private BlockHash head() {
+        return tally.epoch().tip();
+    }
+
+    Slots slots() {
+        return tally.slots();
+    }
+
+    Candidates candidates() {
+        return candidates;
     }
 
     /** Whether this node is one of the present validators. */
@@ -106,7 +92,17 @@ final class Validator {
     }
 
     boolean isVoting() {
-        return isActive() && mayVote && !isHalted && !isSilent && slots.current() >= own.fromSlot();
+        return isActive() && !isHalted && !isSilent && !isWaitingForOthers();
+    }
+
+    /** Whether it must hear from more validators, or let them decide more slots, before it may vote. */
+    boolean isWaitingForOthers() {
+        return !permit.isGranted() || slots().current() < own.fromSlot();
+    }
+
+    /** Whether it has stopped because another process votes with its key. */
+    boolean isHalted() {
+        return isHalted;
     }
 
     /** Whether it neither votes nor proposes, nor reports its position. Others then count it as absent. */
@@ -118,41 +114,18 @@ final class Validator {
         isSilent = shouldBeSilent;
     }
 
-    long slot() {
-        return slots.current();
-    }
-
-    Attendance attendance() {
-        return attendance;
-    }
-
     /** Follows the chain to a new final block. */
     void headMoved(EpochState reached) {
-        if (reached.equals(epoch)) {
+        EpochState before = tally.epoch();
+        if (reached.equals(before)) {
             return;
         }
-        boolean isNewBlock = !reached.tip().equals(epoch.tip());
-        boolean isNewEpoch = reached.epoch() != epoch.epoch();
-        List<Vote> later = isNewEpoch ? List.of() : slots.votesAfter(reached.tipSlot());
-        Slots before = slots;
-        epoch = reached;
-        epochId = reached.epochId();
-        slots = new Slots(validators(), reached.tip(), reached.tipSlot());
-        if (!isNewEpoch) {
-            before.certificatesFrom(reached.tipSlot() + 1).forEach(slots::add);
-        } else if (own.highestSlot() == 0) {
-            // The validator assumed a new network, but a whole epoch has passed without a vote from this volume.
-            mayVote = false;
-        }
-        later.forEach(slots::add);
+        timer.finalized(candidates.find(reached.tip()).map(it -> it.seenMillis).orElseGet(node::nowMillis));
+        tally.moveTo(reached);
         own.keepOnlyAfter(reached);
-        recent.finalized(reached.tipSlot());
-        if (isNewBlock) {
-            Candidate candidate = candidates.get(reached.tip());
-            timer.blockProposedAt(candidate == null ? node.nowMillis() : candidate.seenMillis);
-            candidates.clear();
+        if (reached.epoch() != before.epoch()) {
+            permit.epochChanged();
         }
-        timer.slotChanged();
     }
 
     /** Records the position that another validator reports. */
@@ -161,121 +134,51 @@ final class Validator {
             if (position.isAnswer()) {
                 permit.answered(validator, position);
             }
-            attendance.heard(validator, slots.current());
+            isBehind |= position.slot() > slots().current();
+            tally.attendance().heard(validator, slots().current());
         }
     }
 
-    /** The certificates needed by a validator that is still in an earlier slot, and that validator's newest vote. */
-    List<QuorumMessage> answerTo(PublicKey validator, QuorumMessage.Position position) {
-        List<QuorumMessage> answers = new ArrayList<>();
-        List<Certificate> lacking = slots.certificatesFrom(position.slot());
-        if (!lacking.isEmpty()) {
-            answers.add(new QuorumMessage.Certificates(
-                    lacking.subList(0, Math.min(lacking.size(), QuorumMessage.MAX_CERTIFICATES))));
-        }
-        slots.votesAfter(slots.finalSlot()).stream()
-                .filter(vote -> vote.validator().equals(validator))
-                .max(Comparator.comparingLong(vote -> vote.statement().slot()))
-                .ifPresent(vote -> answers.add(new QuorumMessage.Votes(List.of(vote))));
-        return answers;
+    /** Takes a certificate from a peer. Returns false if it is forged. */
+    boolean received(Certificate certificate) {
+        return tally.received(certificate);
     }
 
-    /** A certificate for a slot of the present epoch. */
-    void received(Certificate certificate) {
-        Statement statement = certificate.statement();
-        boolean isNew = statement.epoch().equals(epochId) && slots.lacks(statement);
-        if (isNew && certificate.isValid(validators(), networkHash)) {
-            long before = slots.current();
-            slots.add(certificate);
-            certificate.votes(validators()).forEach(recent::add);
-            moved(before);
-        } else {
-            certificate.votes(validators()).forEach(recent::compare);
+    /** Takes a vote from a peer. Returns false if it is forged. */
+    boolean received(Vote vote) {
+        Tally.Outcome outcome = tally.received(vote);
+        boolean isNew = outcome == Tally.Outcome.COUNTED || outcome == Tally.Outcome.EVIDENCE;
+        long slot = vote.statement().slot();
+        if (outcome == Tally.Outcome.FORGED || !vote.validator().equals(self)) {
+            return outcome != Tally.Outcome.FORGED;
         }
-    }
-
-    /** A vote that came from another node. */
-    void received(Vote vote) {
-        Statement statement = vote.statement();
-        if (!statement.epoch().equals(epochId)
-                || !slots.isOpen(statement.slot())
-                || !validators().contains(vote.validator())) {
-            // A restored copy is far behind when a peer returns its newest vote.
-            boolean isEvidence = recent.compare(vote);
-            if (vote.validator().equals(self) && (isEvidence || (!mayVote && vote.isSignedFor(networkHash)))) {
-                receivedOwn(vote);
+        if (!permit.isGranted() && slot > slots().finalSlot()) {
+            // A restored copy may be so far behind that it does not count the vote.
+            if (!isNew && !vote.isSignedFor(networkHash)) {
+                return false;
             }
-            return;
-        }
-        boolean isKnown = slots.at(statement.slot())
-                .vote(vote.validator(), statement.kind())
-                .filter(vote::equals)
-                .isPresent();
-        if (isKnown || !vote.isSignedFor(networkHash)) {
-            return;
-        }
-        if (vote.validator().equals(self)) {
-            receivedOwn(vote);
-        }
-        attendance.heard(vote.validator(), statement.slot());
-        count(vote);
-    }
-
-    private void receivedOwn(Vote vote) {
-        if (!mayVote) {
-            permit.heardOwnVote(vote.statement().slot());
-        } else if (vote.statement().slot() >= own.fromSlot() && !isHalted) {
+            permit.heardOwnVote(slot);
+        } else if (permit.isGranted() && isNew && slot >= own.fromSlot() && !isHalted) {
             isHalted = true;
             events.keyUsedElsewhere(vote);
         }
+        return true;
     }
 
-    private void count(Vote vote) {
-        long before = slots.current();
-        slots.add(vote);
-        recent.add(vote);
-        moved(before);
-    }
-
-    private void moved(long before) {
-        for (long slot = before; slot < slots.current(); slot++) {
-            if (slots.at(slot).isSkipped()) {
-                events.slotMissed(slot, validators().leader(slot));
-            }
-        }
-        if (slots.current() != before) {
-            timer.slotChanged();
-        }
-    }
-
-    /** A block that a leader proposes, or that was asked for. */
-    void proposed(Block block) {
-        BlockHash hash = block.hash();
-        if (!block.header().parent().equals(epoch.tip()) || candidates.containsKey(hash)) {
-            return;
-        }
-        Candidate candidate = new Candidate(block, node.nowMillis());
-        candidates.put(hash, candidate);
-        node.judge(block, isValid -> {
-            if (candidates.get(hash) == candidate) {
-                candidate.isValid = isValid;
-                step();
-            }
-        });
-    }
-
-    Optional<Block> candidate(BlockHash hash) {
-        return Optional.ofNullable(candidates.get(hash)).map(candidate -> candidate.block);
+    /** Takes a block that {@link ValidatorHost#fetch} has asked for. */
+    void proposed(Block block, PublicKey sender) {
+        candidates.add(block, sender, node.nowMillis());
     }
 
     /** Performs all actions that are due. */
     void step() {
-        if (!mayVote && isActive()) {
-            OptionalLong from = permit.fromSlot(validators(), node.height(), slots.current(), node.isNewValidator());
-            from.ifPresent(this::permitFrom);
+        if (permit.isAsking(validators())) {
+            permit.look(validators(), node.height(), slots(), node.isNewValidator());
         }
         boolean again = true;
         while (again) {
+            timer.follow(slots().current());
+            collectBlocks();
             again = finish() || (isVoting() && vote());
         }
         repeat();
@@ -286,142 +189,129 @@ final class Validator {
      * that peers returned.
      */
     void resume() {
-        own.add(
-                slots.votesAfter(slots.finalSlot()).stream()
-                        .filter(vote ->
-                                vote.validator().equals(self) && !own.all().contains(vote))
-                        .toList(),
-                Optional.empty());
-        own.permitFrom(slots.current());
-        mayVote = true;
+        if (isWaitingForOthers()) {
+            permit.resume(slots());
+        }
     }
 
-    private void permitFrom(long slot) {
-        mayVote = true;
-        if (slot > 0) {
-            events.historyMissing(self, slot);
-        }
-        own.permitFrom(Math.max(slot, own.fromSlot()));
+    /** Keeps only the blocks that a vote can be about, so that no validator can fill the memory with proposals. */
+    private void collectBlocks() {
+        Set<BlockHash> needed = isActive() ? slots().openBlocks(self) : Set.of();
+        candidates.keepOnly(needed, head());
+        node.fetch(needed.stream().filter(hash -> !candidates.contains(hash)).toList());
     }
 
     /** Passes a final block to the chain once the block is available. */
     private boolean finish() {
-        Optional<Certificate> certificate = slots.finalization();
-        if (certificate.isEmpty()) {
+        Optional<Certificate> certificate = slots().finalization();
+        Optional<Candidate> candidate = certificate
+                .flatMap(proof -> candidates.find(proof.statement().block()))
+                .filter(found -> !found.isFinal);
+        if (candidate.isEmpty()) {
             return false;
         }
-        BlockHash hash = certificate.get().statement().block();
-        Candidate candidate = candidates.get(hash);
-        if (candidate == null) {
-            if (isActive()) {
-                node.request(hash);
-            }
-            return false;
-        }
-        if (candidate.isFinal) {
-            return false;
-        }
-        candidate.isFinal = true;
-        BlockHash before = epoch.tip();
-        node.finalized(candidate.block, certificate.get());
-        events.finalized(hash, node.nowMillis() - candidate.seenMillis);
-        return !epoch.tip().equals(before);
+        Block block = candidate.get().block;
+        candidate.get().isFinal = true;
+        node.finalized(block, certificate.orElseThrow());
+        events.finalized(block.hash(), node.nowMillis() - candidate.get().seenMillis);
+        return head().equals(block.hash());
     }
 
     /** Casts the votes that the rules permit; returns whether there were any. */
     private boolean vote() {
         List<Vote> cast = new ArrayList<>();
-        for (Map.Entry<Long, BlockHash> notarized : slots.notarized().entrySet()) {
-            long slot = notarized.getKey();
-            if (slot >= own.fromSlot()
-                    && own.find(slot, VoteKind.SKIP).isEmpty()
-                    && own.find(slot, VoteKind.FINALIZE).isEmpty()
-                    && candidates.containsKey(notarized.getValue())) {
-                cast.add(sign(slot, VoteKind.FINALIZE, notarized.getValue()));
+        slots().notarized().forEach((slot, block) -> {
+            if (slot >= own.fromSlot() && mayEnd(slot) && candidates.contains(block)) {
+                cast.add(sign(slot, VoteKind.FINALIZE, block));
             }
-        }
-        long slot = slots.current();
+        });
+        long slot = slots().current();
         boolean isLeader = validators().leader(slot).equals(self);
-        Optional<BlockHash> proposal = own.find(slot, VoteKind.NOTARIZE).isPresent()
-                ? Optional.empty()
-                : isLeader ? leaderProposal() : proposalOf(validators().leader(slot));
+        Optional<BlockHash> proposal =
+                own.has(slot, VoteKind.NOTARIZE) ? Optional.empty() : isLeader ? ownProposal() : leadersProposal();
         proposal.ifPresent(hash -> cast.add(sign(slot, VoteKind.NOTARIZE, hash)));
-        Optional<Block> block = proposal.flatMap(this::candidate);
-        // A restart may reopen the slot in which this validator voted to finalize.
-        boolean maySkip = own.find(slot, VoteKind.SKIP).isEmpty()
-                && own.find(slot, VoteKind.FINALIZE).isEmpty();
-        if (maySkip && isOverdue()) {
+        if (mayEnd(slot) && isOverdue()) {
             cast.add(sign(slot, VoteKind.SKIP, BlockHash.ZERO));
         }
         if (cast.isEmpty()) {
             return false;
         }
-        own.add(cast, block);
+        Optional<Block> block = proposal.flatMap(candidates::find).map(candidate -> candidate.block);
+        List<Block> others = candidates.blocks().stream()
+                .filter(other -> !proposal.equals(Optional.of(other.hash())))
+                .toList();
+        own.add(cast, slots().certificatesFrom(slots().finalSlot() + 1), block, others);
         if (isLeader) {
             block.ifPresent(node::propose);
         }
         node.broadcast(new QuorumMessage.Votes(cast));
-        cast.forEach(this::count);
+        cast.forEach(tally::count);
         return true;
     }
 
-    private Vote sign(long slot, VoteKind kind, BlockHash block) {
-        return signer.apply(new Statement(epochId, slot, kind, block));
+    /** A validator votes either to skip a slot or to finalize in it, and only once. */
+    private boolean mayEnd(long slot) {
+        return !own.has(slot, VoteKind.SKIP) && !own.has(slot, VoteKind.FINALIZE);
     }
 
-    private Optional<BlockHash> leaderProposal() {
-        Optional<BlockHash> undecided = slots.undecided();
-        long now = node.nowMillis();
+    private Vote sign(long slot, VoteKind kind, BlockHash block) {
+        return signer.apply(tally.statement(slot, kind, block));
+    }
+
+    private Optional<BlockHash> ownProposal() {
+        Optional<BlockHash> undecided = slots().undecided();
         if (undecided.isPresent()) {
-            undecided.filter(hash -> !candidates.containsKey(hash)).ifPresent(node::request);
-            return timer.mayProposeAgain() ? undecided.filter(this::isValid) : Optional.empty();
+            return undecided.filter(hash -> timer.mayProposeAgain() && candidates.contains(hash));
         }
         // A validator that skips this slot has work that this node does not know of.
-        boolean isWanted = node.hasWork() || slots.at(slots.current()).count(VoteKind.SKIP) > 0;
+        boolean isWanted = node.hasWork() || slots().at(slots().current()).count(VoteKind.SKIP) > 0;
         boolean isTime = (timer.mayProposeNewBlock() && isWanted) || timer.isHeartbeatDue();
-        return (isTime ? node.draft(slots.current()) : Optional.<Block>empty()).map(block -> {
-            Candidate candidate = new Candidate(block, now);
-            candidate.isValid = true;
-            candidates.put(block.hash(), candidate);
-            return block.hash();
-        });
+        Optional<Block> block = isTime ? node.draft(slots().current()) : Optional.empty();
+        block.ifPresent(drafted -> proposed(drafted, self));
+        return block.map(Block::hash);
     }
 
     /** The block that the leader of the current slot voted for, if this validator may vote for it, too. */
-    private Optional<BlockHash> proposalOf(PublicKey leader) {
-        long slot = slots.current();
-        Optional<BlockHash> proposed = slots.at(slot)
-                .vote(leader, VoteKind.NOTARIZE)
-                .map(vote -> vote.statement().block());
-        if (proposed.isEmpty()) {
-            return Optional.empty();
-        }
-        BlockHash hash = proposed.get();
-        if (hash.equals(epoch.tip())) {
-            // Its leader does not know yet that the block is final.
-            return proposed.filter(_ -> slots.permits(hash, false));
-        }
-        Candidate candidate = candidates.get(hash);
-        if (candidate == null) {
-            node.request(hash);
-            return Optional.empty();
-        }
-        boolean isNew = Proposal.of(candidate.block.header()).slot() == slot;
-        return proposed.filter(_ -> candidate.isValid && slots.permits(hash, isNew));
+    private Optional<BlockHash> leadersProposal() {
+        return slots().proposal()
+                .filter(hash -> hash.equals(head())
+                        // The leader does not know yet that the block is final.
+                        ? slots().permits(hash, false)
+                        : candidates.find(hash).filter(this::mayNotarize).isPresent());
     }
 
-    private boolean isValid(BlockHash hash) {
-        Candidate candidate = candidates.get(hash);
-        return candidate != null && candidate.isValid;
+    /**
+     * A block of an earlier slot is permitted only if a quorum has notarized it. It needs no judgement then. A
+     * validator with another opinion of its time would otherwise refuse the only block that can follow.
+     */
+    private boolean mayNotarize(Candidate candidate) {
+        BlockHeader header = candidate.block.header();
+        boolean isNew = Proposal.of(header).slot() == slots().current();
+        return slots().permits(header.hash(), isNew) && (!isNew || (isValid(candidate) && node.isInTime(header)));
+    }
+
+    /** Starts the validation at the first call. So a leader can cause only one in its slot. */
+    private boolean isValid(Candidate candidate) {
+        if (candidate.verdict == Verdict.NONE) {
+            candidate.verdict = Verdict.PENDING;
+            PublicKey leader = validators().leader(slots().current());
+            node.judge(candidate.block, rejection -> {
+                candidate.verdict = rejection.isEmpty() ? Verdict.VALID : Verdict.INVALID;
+                // Other validators pass a block on without having validated it.
+                rejection.filter(_ -> candidate.sender.equals(leader)).ifPresent(why -> node.blame(leader, why));
+            });
+        }
+        return candidate.verdict == Verdict.VALID;
     }
 
     /** Whether there is work to decide on. Only then does this validator wait for the leader. */
     private boolean isBusy() {
+        SlotVotes current = slots().at(slots().current());
         return node.hasWork()
                 || timer.isHeartbeatDue()
-                || slots.undecided().isPresent()
-                || slots.at(slots.current()).count(VoteKind.NOTARIZE) > 0
-                || slots.at(slots.current()).count(VoteKind.SKIP) > 0;
+                || slots().undecided().isPresent()
+                || current.count(VoteKind.NOTARIZE) > 0
+                || current.count(VoteKind.SKIP) > 0;
     }
 
     private boolean isOverdue() {
@@ -429,27 +319,39 @@ final class Validator {
             timer.idle();
             return false;
         }
-        long slot = slots.current();
+        long slot = slots().current();
         PublicKey leader = validators().leader(slot);
-        return timer.hasExpired(slots, !leader.equals(self) && attendance.isAbsent(leader, slot, validators()))
-                || slots.at(slot).count(VoteKind.SKIP) > validators().tolerated();
+        boolean isAbsent = !leader.equals(self) && tally.attendance().isAbsent(leader, slot, validators());
+        return timer.hasExpired(slots(), isAbsent)
+                || slots().at(slot).count(VoteKind.SKIP) > validators().tolerated();
     }
 
     /** Repeats position and votes while there is no progress, because messages may be lost. */
     private void repeat() {
-        boolean isWaiting = isActive() && !isSilent && (!mayVote || isBusy());
-        if (isWaiting && timer.takeRepetition()) {
+        boolean isAsking = permit.isAsking(validators());
+        boolean isWaiting = isAsking || (isActive() && (isBehind || isBusy()));
+        if (isWaiting && !isSilent && timer.takeRepetition(isAsking)) {
+            isBehind = false;
             node.broadcast(position(false));
             // Also repeat the votes of others, because the validators may not be fully connected.
-            List<Vote> votes = slots.votesAfter(slots.finalSlot());
-            if (!votes.isEmpty()) {
+            List<Vote> votes = slots().votesAfter(slots().finalSlot());
+            if (isActive() && !votes.isEmpty()) {
                 node.broadcast(new QuorumMessage.Votes(
                         votes.subList(Math.max(0, votes.size() - QuorumMessage.MAX_VOTES), votes.size())));
             }
         }
     }
 
+    /**
+     * A validator without a history relies on answers, so an answer is never below a slot in which this validator has
+     * voted. The current slot is lower if the store has votes without their certificates.
+     */
     QuorumMessage.Position position(boolean isAnswer) {
-        return new QuorumMessage.Position(node.height(), slots.current(), isAnswer);
+        long voted = own.all().stream()
+                .mapToLong(vote -> vote.statement().slot())
+                .max()
+                .orElse(0);
+        long slot = isAnswer ? Math.max(slots().current(), voted) : slots().current();
+        return new QuorumMessage.Position(node.height(), slot, isAnswer);
     }
 }

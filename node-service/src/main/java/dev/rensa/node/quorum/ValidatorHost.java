@@ -1,8 +1,12 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.verdict.Rejection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -27,18 +31,23 @@ interface ValidatorHost {
     /**
      * Validates a block on top of the head.
      *
-     * @param whenDone whether it is valid; called once, later or within this call, and never if the head moves
-     *     meanwhile
+     * @param whenDone why it is invalid; called at most once, and never after another block has become final
      */
-    void judge(Block block, Consumer<Boolean> whenDone);
+    void judge(Block block, Consumer<Optional<Rejection>> whenDone);
+
+    /** Whether the time of a new block is acceptable now. */
+    boolean isInTime(BlockHeader header);
+
+    /** Penalises a validator for an invalid proposal. */
+    void blame(PublicKey validator, Rejection rejection);
 
     void broadcast(QuorumMessage message);
 
     /** Sends a block to the other validators. */
     void propose(Block block);
 
-    /** Asks for a block that another validator voted for. */
-    void request(BlockHash block);
+    /** Works on getting these blocks and no others. Each goes to {@link Validator#proposed}, perhaps within this call. */
+    void fetch(List<BlockHash> missing);
 
     /** Makes a final block the head. */
     void finalized(Block block, Certificate certificate);

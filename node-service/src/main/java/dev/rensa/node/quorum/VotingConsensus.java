@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,9 @@ import java.util.Optional;
  * {@link #certificate} from any thread.
  */
 public final class VotingConsensus extends FinalHeaderRules {
+
+    /** Most certificates for one response with headers. They fit into one message, also with the most validators. */
+    static final int MAX_PROOFS = 128;
 
     private static final byte[] STATE_KEY = "quorum-state".getBytes(StandardCharsets.US_ASCII);
     private static final int CERTIFICATE_PREFIX = 'c';
@@ -42,8 +46,10 @@ public final class VotingConsensus extends FinalHeaderRules {
     private volatile Epochs epochs;
     private Epochs nextEpochs;
 
+    private volatile Optional<TrustedBlock> trusted = Optional.empty();
+
     /** By block; replaced with each offer. */
-    private final Map<BlockHash, Certificate> offered = new HashMap<>();
+    private Map<BlockHash, Certificate> offered = Map.of();
 
     /**
      * Reads where the stored headers end, or begins with the validators of the genesis.
@@ -62,6 +68,22 @@ public final class VotingConsensus extends FinalHeaderRules {
         byte[] ends = storage.get(Column.META, EPOCHS_KEY);
         this.epochs = ends == null ? new Epochs(first, List.of()) : Epochs.of(first, ends);
         this.nextEpochs = epochs;
+    }
+
+    /** Accepts only a chain with this block from now on. No header is stored before it is known to lead there. */
+    public void trust(TrustedBlock block) {
+        trusted = Optional.of(block);
+    }
+
+    @Override
+    public long trustedHeight() {
+        return trusted.map(TrustedBlock::height).orElse(0L);
+    }
+
+    @Override
+    public Optional<Rejection> checkProof(BlockHeader header, BlockHash hash) {
+        return trusted.filter(block -> block.excludes(header.height(), hash))
+                .flatMap(block -> rejected("block " + block.height() + " is not the one in rensa.trusted-block"));
     }
 
     /** The validators after the newest final header. From any thread. */
@@ -84,7 +106,10 @@ public final class VotingConsensus extends FinalHeaderRules {
      * The headers up to the last one with a stored certificate, limited so that their epoch ends fit into one message.
      */
     List<BlockHeader> provenPart(List<BlockHeader> headers) {
-        int end = headers.size();
+        int end = 0;
+        for (int proofs = 0; end < headers.size() && proofs < MAX_PROOFS; end++) {
+            proofs += epochs.isEnd(headers.get(end).height()) ? 1 : 0;
+        }
         while (end > 0 && certificate(headers.get(end - 1).hash()).isEmpty()) {
             end--;
         }
@@ -108,10 +133,16 @@ public final class VotingConsensus extends FinalHeaderRules {
 
     /** Supplies certificates for the headers that are validated next. They are verified with the headers. */
     public void offer(Collection<Certificate> certificates) {
-        offered.clear();
+        Map<BlockHash, Certificate> byBlock = new HashMap<>();
         certificates.stream()
                 .filter(certificate -> certificate.statement().kind() == VoteKind.FINALIZE)
-                .forEach(certificate -> offered.put(certificate.statement().block(), certificate));
+                .forEach(certificate -> byBlock.put(certificate.statement().block(), certificate));
+        offer(byBlock);
+    }
+
+    /** The same for finalize certificates by their blocks. The map is not copied. */
+    void offer(Map<BlockHash, Certificate> byBlock) {
+        offered = byBlock;
     }
 
     /**
@@ -132,13 +163,14 @@ public final class VotingConsensus extends FinalHeaderRules {
             if (slot <= reached.tipSlot()) {
                 return rejected("block " + hash + " is for slot " + slot + ", which has ended");
             }
-            if (!isTruthful(reached, header)) {
-                return rejected("block " + hash + " has a wrong validator-change flag");
+            Optional<Rejection> wrongFlag = checkEpochFlag(reached, header);
+            if (wrongFlag.isPresent()) {
+                return wrongFlag;
             }
             EpochState after = after(reached, hash, header);
             Certificate certificate = offered.get(hash);
             if (certificate != null) {
-                Optional<Rejection> wrong = verify(certificate, reached, header);
+                Optional<Rejection> wrong = verify(certificate, reached.validators(), reached.epoch(), header);
                 if (wrong.isPresent()) {
                     return wrong;
                 }
@@ -168,9 +200,11 @@ public final class VotingConsensus extends FinalHeaderRules {
                 : state.after(hash, header, ballot(header));
     }
 
-    /** Whether the validator-change flag is correct in a header that follows the given state. */
-    boolean isTruthful(EpochState before, BlockHeader header) {
-        return Proposal.of(header).endsEpoch() == endsEpoch(before, header);
+    /** R-Q1: the validator-change flag of a header that follows the given state. */
+    Optional<Rejection> checkEpochFlag(EpochState before, BlockHeader header) {
+        return Proposal.of(header).endsEpoch() == endsEpoch(before, header)
+                ? Optional.empty()
+                : rejected("block " + header.hash() + " has a wrong validator-change flag");
     }
 
     /** Whether the validators change with a header that follows a state. */
@@ -180,27 +214,32 @@ public final class VotingConsensus extends FinalHeaderRules {
 
     /**
      * Two final blocks on one parent need more malicious validators than the network tolerates. Operators must resolve
-     * this.
+     * this. The first certificate of the other branch is by the validators at the fork, who may be former ones.
      */
     private Rejection notFollowing(List<BlockHeader> headers, EpochState reached) {
-        BlockHeader last = headers.getLast();
-        Certificate certificate = offered.get(last.hash());
-        boolean isProven =
-                certificate != null && verify(certificate, reached, last).isEmpty();
+        long height = headers.getFirst().height();
+        Validators validators = epochs.validatorsAt(height);
+        long epoch = epochs.endsBelow(height).size();
+        boolean isProven = headers.stream()
+                .filter(header -> offered.containsKey(header.hash()))
+                .limit(1)
+                .anyMatch(
+                        header -> verify(Objects.requireNonNull(offered.get(header.hash())), validators, epoch, header)
+                                .isEmpty());
         return new Rejection(
                 isProven ? RejectionReason.CONTRADICTS_FINAL_BLOCK : RejectionReason.INVALID_CERTIFICATE,
                 "block " + headers.getFirst().hash() + " does not follow the newest final block " + reached.tip()
                         + (isProven ? ", and validators finalized both blocks" : ""));
     }
 
-    private Optional<Rejection> verify(Certificate certificate, EpochState reached, BlockHeader header) {
-        boolean holds = certificate.statement().epoch().equals(reached.epochId())
+    private Optional<Rejection> verify(Certificate certificate, Validators validators, long epoch, BlockHeader header) {
+        boolean holds = certificate.statement().epoch().equals(validators.epochId(epoch))
                 && certificate.statement().slot() >= Proposal.of(header).slot()
-                && certificate.isValid(reached.validators(), networkHash);
+                && certificate.isValid(validators, networkHash);
         return holds
                 ? Optional.empty()
-                : rejected("the certificate for block " + header.hash() + " is not signed by a quorum of epoch "
-                        + reached.epoch());
+                : rejected(
+                        "the certificate for block " + header.hash() + " is not signed by a quorum of epoch " + epoch);
     }
 
     private static Optional<Rejection> rejected(String detail) {

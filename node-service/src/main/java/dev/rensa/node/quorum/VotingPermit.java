@@ -2,73 +2,111 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 
 /**
- * Decides the first slot in which this validator may vote after a start. A validator whose storage lacks votes that it
- * has cast (a lost volume, a restored copy) could contradict them. It asks the others for their positions and waits
- * until every slot in which it may have voted has ended. Writer thread only.
+ * Decides from which slot this node may vote after a start (docs/protocol.md §11, "Returning without votes"). A node
+ * whose storage lacks votes that it has cast could contradict them. It asks the validators for their positions and
+ * waits until every slot in which it may have voted has ended. Writer thread only.
  */
 final class VotingPermit {
-    private final boolean hasHistory;
-    private final long highestSlot;
+    private final PublicKey self;
+    private final OwnVotes own;
+    private final ValidatorEvents events;
 
-    /** The newest answers. Each validator sends its certificates, and the newest vote of this validator, before its answer. */
+    /** The newest answer of each validator of this epoch. Its certificates and this node's newest vote came before. */
     private final Map<PublicKey, QuorumMessage.Position> answers = new HashMap<>();
 
-    /** Highest slot of a vote that this validator has cast, as reported by peers. */
-    private long heardSlot;
+    private boolean hasLostVotes;
+    private boolean isGranted;
 
-    VotingPermit(OwnVotes votes) {
-        this.hasHistory = votes.isKnown();
-        this.highestSlot = votes.highestSlot();
+    VotingPermit(PublicKey self, OwnVotes own, ValidatorEvents events) {
+        this.self = self;
+        this.own = own;
+        this.events = events;
+    }
+
+    boolean isGranted() {
+        return isGranted;
+    }
+
+    /** Whether it needs the positions of the validators. A follower with a history does not. */
+    boolean isAsking(Validators validators) {
+        return !isGranted && (validators.contains(self) || !own.isComplete());
     }
 
     void answered(PublicKey validator, QuorumMessage.Position position) {
         answers.put(validator, position);
     }
 
-    /** A peer sent a valid vote of this validator. */
+    /** A peer sent a valid vote of this node, for a slot after the newest final block. */
     void heardOwnVote(long slot) {
-        heardSlot = Math.max(heardSlot, slot);
+        hasLostVotes |= slot > own.highestSlot();
+    }
+
+    /** Answers tell nothing about the votes in another epoch. A validator that still waits must ask again. */
+    void epochChanged() {
+        answers.clear();
+        isGranted &= own.isComplete();
+    }
+
+    /** The operator confirms that this node cannot contradict itself. */
+    void resume(Slots slots) {
+        if (hasAllVotes()) {
+            isGranted = true;
+        } else {
+            grant(slots.current(), slots.votesOf(self));
+        }
+    }
+
+    private boolean hasAllVotes() {
+        return own.isComplete() && !hasLostVotes;
+    }
+
+    private void grant(long slot, List<Vote> recovered) {
+        own.permitFrom(slot, recovered);
+        isGranted = true;
     }
 
     /**
-     * The first slot in which this validator may vote. Empty until enough others have reported their positions.
+     * Grants the permit if the answers allow it.
      *
      * @param height of the newest final block here
-     * @param current the first slot that is not decided, as far as is known here
-     * @param isNew whether that block made this node a validator. The others may have no quorum without it, so it votes
-     *     at once if they have no later block and none of its votes
+     * @param isNew whether that block made this node a validator
      */
-    OptionalLong fromSlot(Validators validators, long height, long current, boolean isNew) {
-        if (isNew) {
-            answers.values().removeIf(answer -> answer.height() < height);
+    void look(Validators validators, long height, Slots slots, boolean isNew) {
+        if (hasAllVotes()) {
+            // The answers are a chance to notice a restored copy.
+            isGranted = answers.size() >= validators.quorum() - 1;
+        } else if (hasCaughtUp(validators, height, slots.current())) {
+            if (!validators.contains(self)) {
+                // An undecided block may have ended the epoch already, and made this node a validator.
+                if (slots.undecided().isEmpty()) {
+                    grant(0, List.of());
+                }
+            } else if (isNew && !own.isKnown() && !hasLostVotes && slots.current() == slots.finalSlot() + 1) {
+                // The epoch has just begun, and the others may have no quorum without this validator.
+                grant(0, List.of());
+            } else {
+                grant(slots.current() + 2, List.of());
+                events.historyMissing(self, own.fromSlot());
+            }
         }
-        if (answers.size() < validators.quorum() - 1) {
-            return OptionalLong.empty();
-        }
-        boolean isComplete = hasHistory
-                ? highestSlot >= heardSlot
-                : isNew
-                        && heardSlot == 0
-                        && answers.values().stream()
-                                        .filter(answer -> answer.height() == height)
-                                        .count()
-                                >= validators.quorum() - 1;
-        if (isComplete) {
-            return OptionalLong.of(0);
-        }
-        // This validator can have voted in slot s + 1 at most, where quorum − 1 others decided s. At least quorum − 1 −
-        // tolerated of them are honest and had reached s. It must catch up with enough validators to include one of
-        // these.
-        long reached = answers.values().stream()
-                .filter(answer -> answer.height() <= height && answer.slot() <= current)
-                .count();
-        return reached > validators.size() - validators.quorum() + validators.tolerated()
-                ? OptionalLong.of(current + 2)
-                : OptionalLong.empty();
+    }
+
+    /**
+     * This node can have voted in slot s + 1 only after a quorum voted in s. So many answers include one of an honest
+     * member of that quorum, whose position is at least s.
+     */
+    private boolean hasCaughtUp(Validators validators, long height, long current) {
+        int others = validators.size() - (validators.contains(self) ? 1 : 0);
+        int needed = Math.min(others, validators.size() - validators.quorum() + validators.tolerated() + 1);
+        return answers.values().stream()
+                        .filter(answer -> answer.height() <= height && answer.slot() <= current)
+                        .count()
+                >= needed;
     }
 }

@@ -9,6 +9,12 @@
 /// connections and the node. It runs the votes and hands final blocks on. Sync, relay and snapshots work as on other
 /// networks. {@link dev.rensa.node.quorum.CertifiedLink} sends the certificates that prove their headers.
 ///
+/// **Blocks are pulled.** A validator rebuilds, validates and keeps only the blocks that a leader's vote or a
+/// certificate names. So a flood of proposals costs one compact block of memory per peer, and no work.
+///
+/// **A first start is never inferred from a quorum of answers.** One of them can be a lie, and one can come from a
+/// validator that has just started. See `VotingPermit`.
+///
 /// **A validator is a node key.** The handshake proves it, so links between validators are authenticated.
 @NullMarked
 package dev.rensa.node.quorum;

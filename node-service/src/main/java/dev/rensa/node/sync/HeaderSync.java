@@ -204,7 +204,12 @@ final class HeaderSync {
             HeaderRequest request,
             List<BlockHeader> headers,
             Collection<SyncPeer> peers) {
-        if (headers.size() == MessageLimits.MAX_HEADERS && !branch.isEndless()) {
+        // On the way to a trusted block, an answer ends early if its last headers have no certificate.
+        boolean hasMore = headers.size() == MessageLimits.MAX_HEADERS
+                || (chain.trustedHeight() > 0
+                        && !headers.isEmpty()
+                        && branch.work().compareTo(request.work()) < 0);
+        if (hasMore && !branch.isEndless(chain.trustedHeight())) {
             peer.headerProof = new HeaderProof(branch, false, 0);
             ask(peer, Optional.empty(), Optional.of(branch.tip()), peers);
         } else if (branch.work().compareTo(request.work()) < 0) {
@@ -217,8 +222,12 @@ final class HeaderSync {
 
     /** Whether headers that are sent a second time are those that were proven. */
     private boolean passes(SyncPeer peer, HeaderProof proof, List<BlockHeader> headers) {
-        boolean same = !headers.isEmpty()
-                && headers.getLast().hash().equals(proof.branch().milestones().get(proof.passed()));
+        List<BlockHash> milestones = proof.branch().milestones();
+        BlockHash milestone = milestones.get(proof.passed());
+        // The last answer is longer than before if the peer's chain has grown meanwhile.
+        int earliest = proof.passed() == milestones.size() - 1 ? 0 : Math.max(0, headers.size() - 1);
+        boolean same =
+                headers.stream().skip(earliest).anyMatch(header -> header.hash().equals(milestone));
         if (!same) {
             pause(peer, REFUSED_PAUSE_MILLIS);
         }
@@ -319,6 +328,10 @@ final class HeaderSync {
 
     private void blameForClaim(SyncPeer peer) {
         pause(peer, REFUSED_PAUSE_MILLIS);
+        if (chain.genesis().quorum().isPresent()) {
+            // A peer that is catching up has no certificate for its tip, so it cannot send all of its headers.
+            return;
+        }
         peer.link()
                 .penalise(
                         50,

@@ -108,6 +108,11 @@ class LabValidatorApiTest {
         }
     }
 
+    @Test
+    void shouldRefuseToAddAKeyThatNoPeerHas() {
+        expectProblem(given().put("/validators/" + "53".repeat(32)).then(), 409, "unsafe-change");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{\"behaviour\":\"evil\"}", "{\"behaviour\":null}", ""})
     void shouldSayWhichBehavioursThereAre(String body) {

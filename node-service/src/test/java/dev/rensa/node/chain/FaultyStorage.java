@@ -1,7 +1,11 @@
 package dev.rensa.node.chain;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A disk that outlasts its node's process, and can fail before or after any commit. */
@@ -13,6 +17,10 @@ public final class FaultyStorage implements ChainStorage {
     private boolean broken;
     private int commitsTooMany;
     private int largestBatch;
+    private long storedCommits;
+
+    /** What undoes each commit since the last sync, oldest first; empty if all commits are durable at once. */
+    private Optional<Deque<StorageBatch>> unsynced = Optional.empty();
 
     /** On a disk of any kind, which the process does not close when it fails. */
     public FaultyStorage(ChainStorage disk) {
@@ -30,6 +38,41 @@ public final class FaultyStorage implements ChainStorage {
         afterCommit = after;
     }
 
+    /** Makes commits durable only with {@link #sync}. */
+    public FaultyStorage withWriteCache() {
+        unsynced = Optional.of(new ArrayDeque<>());
+        return this;
+    }
+
+    /** Loses the commits since the last sync: all of them, or only the newest. */
+    public void losePower(RandomGenerator random) {
+        Deque<StorageBatch> undo = unsynced.orElseThrow();
+        int kept = random.nextBoolean() ? 0 : random.nextInt(undo.size() + 1);
+        while (undo.size() > kept) {
+            disk.commit(undo.removeLast());
+        }
+        undo.clear();
+    }
+
+    private StorageBatch undoOf(StorageBatch batch) {
+        StorageBatch undo = new StorageBatch();
+        for (StorageBatch.Change change : batch.changes()) {
+            byte[] before = disk.get(change.column(), change.key());
+            if (before == null) {
+                undo.delete(change.column(), change.key());
+            } else {
+                undo.put(change.column(), change.key(), before);
+            }
+            if (change.until() != null) {
+                disk.scanWhile(change.column(), change.key(), change.until(), (key, value) -> {
+                    undo.put(change.column(), key, value);
+                    return true;
+                });
+            }
+        }
+        return undo;
+    }
+
     /** A new process opens the same disk. */
     public void repair() {
         commitsUntilFault = Long.MAX_VALUE;
@@ -44,6 +87,10 @@ public final class FaultyStorage implements ChainStorage {
     /** How often it was written to after its failure. */
     public int commitsTooMany() {
         return commitsTooMany;
+    }
+
+    public long storedCommits() {
+        return storedCommits;
     }
 
     /** Changes of the largest batch since it was created or reset. */
@@ -64,7 +111,9 @@ public final class FaultyStorage implements ChainStorage {
         largestBatch = Math.max(largestBatch, batch.changes().size());
         broken = commitsUntilFault-- == 0;
         if (!broken || afterCommit) {
+            unsynced.ifPresent(undo -> undo.add(undoOf(batch)));
             disk.commit(batch);
+            storedCommits++;
         }
         if (broken) {
             throw new StorageException("the simulated disk fails " + (afterCommit ? "after" : "before") + " a commit");
@@ -73,6 +122,7 @@ public final class FaultyStorage implements ChainStorage {
 
     @Override
     public void sync() {
+        unsynced.ifPresent(Deque::clear);
         disk.sync();
     }
 

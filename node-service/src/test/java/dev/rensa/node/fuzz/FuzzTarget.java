@@ -8,6 +8,7 @@ import dev.rensa.node.peer.HandshakeFuzz;
 import dev.rensa.node.peer.HelloFuzz;
 import dev.rensa.node.peer.MessageFuzz;
 import dev.rensa.node.peer.PeerSeeds;
+import dev.rensa.node.quorum.ConsensusFuzz;
 import dev.rensa.node.snapshot.LargeBucketFuzz;
 import dev.rensa.node.snapshot.SnapshotFuzz;
 import java.util.List;
@@ -29,6 +30,7 @@ enum FuzzTarget {
     SNAPSHOT(SnapshotFuzz.class, SnapshotFuzz::fuzzerTestOneInput, SnapshotFuzz::seeds),
     LARGE_BUCKET(LargeBucketFuzz.class, LargeBucketFuzz::fuzzerTestOneInput, LargeBucketFuzz::seeds),
     COMPACT_BLOCK(CompactBlockFuzz.class, CompactBlockFuzz::fuzzerTestOneInput, CompactBlockFuzz::seeds),
+    CONSENSUS(ConsensusFuzz.class, ConsensusFuzz::fuzzerTestOneInput, ConsensusFuzz::seeds),
     CHAIN_FILE(ChainFileFuzz.class, ChainFileFuzz::fuzzerTestOneInput, ChainFileSeeds::files);
 
     private final Class<?> type;

@@ -115,6 +115,7 @@ final class Connection {
 
         @Override
         public boolean send(Message message) {
+            owner.releaseVotes();
             if (!open || world.network().isFull()) {
                 return false;
             }

@@ -33,8 +33,6 @@ class QuorumFaultsSimulationTest {
                             .fullLinks(0.01)
                             .start();
                     Set<PublicKey> malicious = addValidators(world, random);
-                    // A validator that misses the first block waits like one with a lost volume: one fault too many.
-                    world.runFor(3_000);
                     // Four validators tolerate as much as five, so one can leave during the faults.
                     if (world.validators().size() == 5) {
                         world.vote(SimulatedNode.keyOf(4).publicKey(), false);

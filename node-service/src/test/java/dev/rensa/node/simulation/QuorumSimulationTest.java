@@ -18,7 +18,7 @@ class QuorumSimulationTest {
     void shouldMakeBlocksFinalWithinASecondWhenNothingFails() {
         Seeds.playValidators(4, (world, random) -> {
             world.network().mesh().start();
-            world.addNodes(4 + random.nextInt(4));
+            world.withoutFirstStartMarks().addNodes(4 + random.nextInt(4));
             world.runFor(5_000);
 
             world.transferEvery(200).runFor(60_000);
@@ -75,7 +75,7 @@ class QuorumSimulationTest {
     void shouldLetValidatorsReturnWithoutTheirDisks() {
         Seeds.playValidators(4, (world, random) -> {
             world.network().mesh().start();
-            world.addNodes(4);
+            world.addNodes(4).awaitFinalBlocks(1);
 
             world.transferEvery(500).loseDisksEvery(20_000).runFor(120_000);
             world.settle();

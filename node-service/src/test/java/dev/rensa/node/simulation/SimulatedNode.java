@@ -22,7 +22,10 @@ import dev.rensa.node.peer.PeerEvents;
 import dev.rensa.node.peer.PeerInfo;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.Timers;
+import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.node.quorum.EpochState;
 import dev.rensa.node.quorum.QuorumNode;
+import dev.rensa.node.quorum.TrustedBlock;
 import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.node.quorum.VotingConsensus;
 import dev.rensa.node.snapshot.SnapshotProgress;
@@ -34,6 +37,8 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
@@ -61,7 +66,7 @@ final class SimulatedNode implements NodeListener {
     private final int index;
     private final PrivateKey secret;
     private final NodeKey key;
-    private FaultyStorage storage = new FaultyStorage(new InMemoryStorage());
+    private FaultyStorage storage;
     private long skewMillis;
     private final Mischief mischief;
     private final boolean joinsFromSnapshot;
@@ -93,6 +98,11 @@ final class SimulatedNode implements NodeListener {
     /** Whether the lab has made its validator lie, or another node has its key. */
     private boolean mayContradictItself;
 
+    /** Reports the votes that it has signed, once they are stored or sent. A crash before that voids them. */
+    private final List<Runnable> signed = new ArrayList<>();
+
+    private long commitsAtSigning;
+
     /** The canonical chain as its changes tell it. */
     private final List<BlockHash> told = new ArrayList<>();
 
@@ -113,6 +123,15 @@ final class SimulatedNode implements NodeListener {
         this.joinsFromSnapshot = joinsFromSnapshot;
         this.random = random;
         this.workTime = new Random(index);
+        this.storage = emptyDisk();
+        if (!mischief.isNone()) {
+            world.audit().markAsMalicious(secret.publicKey());
+        }
+    }
+
+    private FaultyStorage emptyDisk() {
+        FaultyStorage disk = new FaultyStorage(new InMemoryStorage());
+        return world.money().genesis().quorum().isPresent() ? disk.withWriteCache() : disk;
     }
 
     static PrivateKey keyOf(int index) {
@@ -163,6 +182,7 @@ final class SimulatedNode implements NodeListener {
                 world.observer().started(this);
             }
             core.start();
+            quorum.filter(_ -> life == 1 && world.marksFirstStartOf(this)).ifPresent(QuorumNode::markFirstStart);
             quorum.ifPresent(QuorumNode::start);
         });
     }
@@ -183,18 +203,62 @@ final class SimulatedNode implements NodeListener {
     }
 
     private QuorumNode.Self self() {
-        return new QuorumNode.Self(
-                secret.publicKey(), statement -> Vote.sign(statement, chain.networkHash(), secret), Money.miner(index));
+        return new QuorumNode.Self(secret.publicKey(), this::sign, Money.miner(index));
+    }
+
+    private Vote sign(Statement statement) {
+        Vote vote = Vote.sign(statement, chain.networkHash(), secret);
+        long next = height() + 1;
+        Validators validators = epoch().validators();
+        if (storage.storedCommits() > commitsAtSigning) {
+            releaseVotes();
+        }
+        commitsAtSigning = storage.storedCommits();
+        signed.add(() -> world.audit().signed(vote, next, validators));
+        return vote;
+    }
+
+    /** Called when it sends something. */
+    void releaseVotes() {
+        signed.forEach(Runnable::run);
+        signed.clear();
     }
 
     /** Orders its lab to let its validator lie, or to end that. */
     void behave(ValidatorBehaviour behaviour) {
-        mayContradictItself |= behaviour == ValidatorBehaviour.TWO_FACED;
+        if (behaviour == ValidatorBehaviour.TWO_FACED) {
+            markAsFaulty();
+        }
         run(() -> validatorLab.orElseThrow().behave(behaviour));
     }
 
-    void markAsCloned() {
+    /** Its key may sign votes that contradict each other. */
+    void markAsFaulty() {
         mayContradictItself = true;
+        world.audit().markAsMalicious(secret.publicKey());
+    }
+
+    void trust(TrustedBlock block) {
+        votes.orElseThrow().trust(block);
+    }
+
+    EpochState epoch() {
+        return votes.orElseThrow().state();
+    }
+
+    long height() {
+        return chain.head().height();
+    }
+
+    /** The slot that it works on. */
+    long slot() {
+        return quorum.orElseThrow().standing().slot();
+    }
+
+    /** Whether it votes, or is a follower. */
+    boolean isDoingItsPart() {
+        ConsensusRole role = quorum.orElseThrow().standing();
+        return role.isVoting() || (height() > 0 && !role.isValidator());
     }
 
     List<PublicKey> validators() {
@@ -219,11 +283,17 @@ final class SimulatedNode implements NodeListener {
         }
     }
 
+    /** The process dies, and what it has not synced is lost. */
+    void losePower() {
+        kill();
+        storage.losePower(random);
+    }
+
     /** Its volume is lost while it is down. Its key comes from elsewhere. */
     void loseDisk() {
         kill();
         world.trace().add(this + " loses its disk");
-        storage = new FaultyStorage(new InMemoryStorage());
+        storage = emptyDisk();
         world.observer().forget(this);
     }
 
@@ -231,7 +301,12 @@ final class SimulatedNode implements NodeListener {
     void run(Runnable piece) {
         try {
             piece.run();
+            releaseVotes();
         } catch (StorageException e) {
+            if (storage.storedCommits() > commitsAtSigning) {
+                releaseVotes();
+            }
+            signed.clear();
             kill();
             world.restartLater(this);
         }

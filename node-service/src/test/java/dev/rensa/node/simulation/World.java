@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -43,6 +44,7 @@ final class World {
     private final Trace trace = new Trace(schedule);
     private final Money money;
     private final Traffic traffic = new Traffic();
+    private final VoteAudit audit = new VoteAudit();
     private final Random random;
     private final Network network;
     private final Observer observer;
@@ -53,6 +55,7 @@ final class World {
     private long maxBackgroundMillis = 20;
     private boolean busy = true;
     private boolean pinned;
+    private boolean marksFirstStarts = true;
     private long blocksMined;
 
     /** Validators that contradicted themselves. */
@@ -96,6 +99,23 @@ final class World {
     World backgroundTakes(long maxMillis) {
         maxBackgroundMillis = maxMillis;
         return this;
+    }
+
+    /** Validators that are added from now on cannot tell their first start from a lost volume, as in a cluster. */
+    World withoutFirstStartMarks() {
+        marksFirstStarts = false;
+        return this;
+    }
+
+    /** Only the validators of the genesis get the mark, and not their clones. */
+    boolean marksFirstStartOf(SimulatedNode node) {
+        return marksFirstStarts
+                && node.key().key().equals(SimulatedNode.keyOf(node.index()).publicKey())
+                && node.validators().contains(node.key().key());
+    }
+
+    VoteAudit audit() {
+        return audit;
     }
 
     long maxBackgroundMillis() {
@@ -183,8 +203,8 @@ final class World {
     /** A second node with the key of another one. Together they count as one malicious validator. */
     SimulatedNode addClone(SimulatedNode original) {
         SimulatedNode clone = addNode(SimulatedNode.keyOf(original.index()), Mischief.NONE, false);
-        original.markAsCloned();
-        clone.markAsCloned();
+        original.markAsFaulty();
+        clone.markAsFaulty();
         return clone;
     }
 
@@ -291,6 +311,23 @@ final class World {
         schedule.runFor(millis);
     }
 
+    /** Runs until a condition holds. It repairs nothing and restarts nobody. */
+    void await(String what, BooleanSupplier condition) {
+        long begin = schedule.nowMillis();
+        while (!condition.getAsBoolean()) {
+            if (schedule.nowMillis() - begin > QUIET_MILLIS) {
+                throw new AssertionError("waited in vain until " + what + ": " + describe());
+            }
+            schedule.runFor(50);
+        }
+    }
+
+    /** Runs until so many more blocks are final. */
+    void awaitFinalBlocks(int count) {
+        long height = highest() + count;
+        await("block " + height + " is final", () -> highest() >= height);
+    }
+
     /** Ends all faults at once; returns how long it takes then until another block is final. */
     long nextFinalMillis() {
         busy = false;
@@ -341,6 +378,7 @@ final class World {
 
     /** What must be true of any run once it is settled. */
     void checkEverything() {
+        money.genesis().quorum().ifPresent(_ -> audit.check(honest()));
         SimulatedNode reference = honest().getFirst();
         Chain rebuilt = rebuild(reference);
         for (SimulatedNode node : honest()) {
@@ -424,6 +462,7 @@ final class World {
                     .append(node.chain().head().hash());
             words.append(' ').append(node.core().progress());
             words.append(" peers ").append(node.core().peers().size());
+            node.quorum().ifPresent(quorum -> words.append(' ').append(quorum.standing()));
         }
         return words.toString();
     }

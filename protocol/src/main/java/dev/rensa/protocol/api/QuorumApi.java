@@ -2,12 +2,14 @@ package dev.rensa.protocol.api;
 
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
 
@@ -25,13 +27,15 @@ public interface QuorumApi {
     @Administrative
     @PUT
     @Path("validators/{nodeKey}")
-    CompletionStage<ValidatorsView> addValidator(@PathParam("nodeKey") String nodeKey);
+    CompletionStage<ValidatorsView> addValidator(
+            @PathParam("nodeKey") String nodeKey, @QueryParam("force") @DefaultValue("false") boolean force);
 
     /** Lets this validator vote for the removal of a validator. An administrative call. */
     @Administrative
     @DELETE
     @Path("validators/{nodeKey}")
-    CompletionStage<ValidatorsView> removeValidator(@PathParam("nodeKey") String nodeKey);
+    CompletionStage<ValidatorsView> removeValidator(
+            @PathParam("nodeKey") String nodeKey, @QueryParam("force") @DefaultValue("false") boolean force);
 
     /**
      * Lets this validator vote although it lacks votes that it may have cast. An administrative call, for a network

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The validators of a quorum network, as one node sees them.
  *
  * @param epoch number of the set of validators, from 0
+ * @param epochId identifies that set, for {@code ./rensa verify --trust}; older nodes leave it out
  * @param quorum how many must agree
  * @param tolerated how many may be malicious without harm to the ledger
  * @param slot that is being decided, as far as this node knows
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ValidatorsView(
         long epoch,
+        @Nullable String epochId,
         int quorum,
         int tolerated,
         long slot,

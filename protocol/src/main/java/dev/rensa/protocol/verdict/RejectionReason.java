@@ -97,6 +97,8 @@ public enum RejectionReason {
     BELOW_SNAPSHOT_BASE(176, OURS),
     LAB_OFF(177, OURS),
     NOT_A_VALIDATOR(178, OURS),
+    BALLOT_OPEN(179, OURS),
+    UNSAFE_CHANGE(180, OURS),
 
     // Local failures.
     NOT_READY(190, OURS),

@@ -1,0 +1,101 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.PeerLink;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Handles the CONSENSUS messages of peers (docs/protocol-peers.md §9). Writer thread only. */
+final class ConsensusInbox {
+    private final ChainView chain;
+    private final VotingConsensus consensus;
+    private final Validator validator;
+    private final Proposals proposals;
+    private final RandomGenerator random;
+
+    ConsensusInbox(
+            ChainView chain,
+            VotingConsensus consensus,
+            Validator validator,
+            Proposals proposals,
+            RandomGenerator random) {
+        this.chain = chain;
+        this.consensus = consensus;
+        this.validator = validator;
+        this.proposals = proposals;
+        this.random = random;
+    }
+
+    void received(PeerLink link, QuorumPeer peer, Message.Consensus message, long nowMillis) {
+        QuorumMessage content;
+        try {
+            content = QuorumMessage.of(message);
+        } catch (MalformedException e) {
+            link.penalise(100, e.rejection());
+            return;
+        }
+        switch (content) {
+            case QuorumMessage.Votes(var votes) ->
+                requireSigned(link, votes.stream().allMatch(validator::received));
+            case QuorumMessage.Certificates(var certificates) -> {
+                certificates.forEach(peer::offers);
+                requireSigned(link, certificates.stream().allMatch(validator::received));
+            }
+            case QuorumMessage.GetProposal(var block) ->
+                validator
+                        .candidates()
+                        .find(block)
+                        .filter(_ -> consensus
+                                        .state()
+                                        .validators()
+                                        .contains(link.key().key())
+                                && peer.takeAnswer(nowMillis))
+                        .ifPresent(found -> link.send(proposals.compact(found.block, chain.head())));
+            case QuorumMessage.Position position -> {
+                validator.heard(link.key().key(), position);
+                if (!position.isAnswer() && peer.takeAnswer(nowMillis)) {
+                    answer(link, position);
+                }
+            }
+        }
+    }
+
+    private static void requireSigned(PeerLink link, boolean isSigned) {
+        if (!isSigned) {
+            link.penalise(100, new Rejection(RejectionReason.INVALID_CERTIFICATE, "the peer sent a forged vote"));
+        }
+    }
+
+    /** Sends the certificates that the peer may lack, its newest vote, and this node's position. */
+    private void answer(PeerLink link, QuorumMessage.Position position) {
+        EpochState state = consensus.state();
+        // The peer may be waiting in a slot that this node has discarded, or have a body that this node lacks.
+        if (position.slot() <= state.tipSlot() || !chain.head().hash().equals(state.tip())) {
+            send(link, consensus.certificate(state.tip()).stream().toList());
+        }
+        send(link, validator.slots().certificatesFor(position.slot(), random));
+        List<Vote> votes = validator.slots().votesOf(link.key().key());
+        if (!votes.isEmpty()) {
+            link.send(new QuorumMessage.Votes(List.of(votes.getLast())).toMessage());
+        }
+        sendPosition(link, true);
+    }
+
+    private static void send(PeerLink link, List<Certificate> certificates) {
+        if (!certificates.isEmpty()) {
+            link.send(new QuorumMessage.Certificates(certificates).toMessage());
+        }
+    }
+
+    void sendPosition(PeerLink link, boolean isAnswer) {
+        if (!validator.isSilent()) {
+            link.send(validator.position(isAnswer).toMessage());
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.VoteKind;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/** What the consensus keeps about one connection. All of it is bounded. Writer thread only. */
+final class QuorumPeer {
+
+    /** Twice the certificates of one response with headers, because announcements can come between the two. */
+    private static final int MAX_OFFERED = 2 * VotingConsensus.MAX_PROOFS;
+
+    /** An honest validator asks a few times a second. Its requests are short, but the answers can be long. */
+    private static final int MAX_ANSWERS_PER_SECOND = 20;
+
+    private final CertifiedLink certified;
+
+    /** Unverified certificates for the headers that the peer sends next, oldest first. */
+    private final SequencedMap<BlockHash, Certificate> offered = new LinkedHashMap<>();
+
+    private long second;
+    private int answers;
+
+    QuorumPeer(CertifiedLink certified) {
+        this.certified = certified;
+    }
+
+    /** The link for the rest of the node. */
+    CertifiedLink certified() {
+        return certified;
+    }
+
+    Map<BlockHash, Certificate> offered() {
+        return offered;
+    }
+
+    void offers(Certificate certificate) {
+        if (certificate.statement().kind() == VoteKind.FINALIZE) {
+            offered.putLast(certificate.statement().block(), certificate);
+        }
+        if (offered.size() > MAX_OFFERED) {
+            offered.pollFirstEntry();
+        }
+    }
+
+    /** Counts a request, and returns whether it is answered. A peer repeats the requests that it still needs. */
+    boolean takeAnswer(long nowMillis) {
+        if (nowMillis / 1_000 != second) {
+            second = nowMillis / 1_000;
+            answers = 0;
+        }
+        return ++answers <= MAX_ANSWERS_PER_SECOND;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.PeerLink;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.verdict.Rejection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The connections of a node of a quorum network, and which of them lead to validators. Writer thread only. */
+final class QuorumPeers {
+    private final Map<PeerLink, QuorumPeer> peers = new LinkedHashMap<>();
+    private final VotingConsensus consensus;
+
+    QuorumPeers(VotingConsensus consensus) {
+        this.consensus = consensus;
+    }
+
+    QuorumPeer add(PeerLink link) {
+        QuorumPeer peer = new QuorumPeer(new CertifiedLink(link, consensus));
+        peers.put(link, peer);
+        return peer;
+    }
+
+    Optional<QuorumPeer> remove(PeerLink link) {
+        return Optional.ofNullable(peers.remove(link));
+    }
+
+    @Nullable
+    QuorumPeer find(PeerLink link) {
+        return peers.get(link);
+    }
+
+    boolean isValidator(PeerLink link) {
+        return consensus.state().validators().contains(link.key().key());
+    }
+
+    List<PeerLink> validators() {
+        return peers.keySet().stream().filter(this::isValidator).toList();
+    }
+
+    boolean isConnected(PublicKey key) {
+        return linksTo(key).findAny().isPresent();
+    }
+
+    void sendToValidators(Message message) {
+        validators().forEach(link -> link.send(message));
+    }
+
+    void ban(PublicKey key, Rejection rejection) {
+        linksTo(key).toList().forEach(link -> link.penalise(100, rejection));
+    }
+
+    private Stream<PeerLink> linksTo(PublicKey key) {
+        return peers.keySet().stream().filter(link -> link.key().key().equals(key));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.peer.PeerLink;
+import dev.rensa.protocol.quorum.Validators;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The time with which this validator dates and judges blocks. It is the local time, unless most validators agree that
+ * the local clock is wrong. Other peers have no say, because anybody can start many of them. Writer thread only.
+ */
+final class ValidatorClock {
+    private final InstantSource local;
+    private long correctionMillis;
+
+    ValidatorClock(InstantSource local) {
+        this.local = local;
+    }
+
+    long millis() {
+        return local.millis() + correctionMillis;
+    }
+
+    /**
+     * Compares the clocks. The median of a quorum lies between two honest clocks.
+     *
+     * @param others the links to the other validators
+     */
+    void compare(List<PeerLink> others, Validators validators) {
+        long[] ahead = LongStream.concat(
+                        LongStream.of(0), others.stream().flatMapToLong(link -> link.clockAheadMillis().stream()))
+                .sorted()
+                .toArray();
+        // Of two middle values, the one closer to the local clock counts.
+        long median = Math.clamp(0, ahead[(ahead.length - 1) / 2], ahead[ahead.length / 2]);
+        boolean isWrong = ahead.length >= validators.quorum() && Math.abs(median) > Chain.MAX_FUTURE_MILLIS;
+        correctionMillis = isWrong ? median : 0;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.peer.Message;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Vote;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes and reads the messages of the consensus, for tests outside this package. */
+public final class ConsensusMessages {
+
+    private ConsensusMessages() {}
+
+    public static Message votes(Vote... votes) {
+        return new QuorumMessage.Votes(List.of(votes)).toMessage();
+    }
+
+    public static Message certificates(Certificate... certificates) {
+        return new QuorumMessage.Certificates(List.of(certificates)).toMessage();
+    }
+
+    public static Message getProposal(BlockHash block) {
+        return new QuorumMessage.GetProposal(block).toMessage();
+    }
+
+    /** A position that asks for the receiver's. */
+    public static Message question(long height, long slot) {
+        return new QuorumMessage.Position(height, slot, false).toMessage();
+    }
+
+    /** A position that answers a question. */
+    public static Message answer(long height, long slot) {
+        return new QuorumMessage.Position(height, slot, true).toMessage();
+    }
+
+    public static List<Vote> votesIn(Message message) {
+        return ValidatorLab.votesOf(message);
+    }
+
+    public static List<Certificate> certificatesIn(Message message) {
+        return content(message) instanceof QuorumMessage.Certificates(var certificates) ? certificates : List.of();
+    }
+
+    public static boolean isQuestion(Message message) {
+        return content(message) instanceof QuorumMessage.Position position && !position.isAnswer();
+    }
+
+    /** The slot, if the message is an answer to a position. */
+    public static Optional<Long> answeredSlotIn(Message message) {
+        return content(message) instanceof QuorumMessage.Position position && position.isAnswer()
+                ? Optional.of(position.slot())
+                : Optional.empty();
+    }
+
+    private static Object content(Message message) {
+        return message instanceof Message.Consensus consensus ? QuorumMessage.of(consensus) : message;
+    }
+}

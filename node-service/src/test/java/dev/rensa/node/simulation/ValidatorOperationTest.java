@@ -1,0 +1,109 @@
+package dev.rensa.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.quorum.QuorumNode;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import org.junit.jupiter.api.Test;
+
+/** What a validator does about its operator's slips, and what it tells the operator. */
+class ValidatorOperationTest {
+    private static final PublicKey STRANGER = Money.key(4_711).publicKey();
+
+    private final World world = World.ofValidators(1, 4);
+
+    @Test
+    void shouldRefuseASecondVoteUntilTheFirstIsWithdrawn() {
+        QuorumNode quorum = start(4).quorum().orElseThrow();
+        quorum.wish(STRANGER, true);
+        world.await(
+                "the ballot is on the chain", () -> !first().epoch().ballots().isEmpty());
+        assertThat(quorum.wish(key(3), false)).map(Rejection::reason).contains(RejectionReason.BALLOT_OPEN);
+
+        long withdrawn = world.schedule().nowMillis();
+        quorum.wish(STRANGER, false);
+
+        world.await("the ballot is withdrawn", () -> first().epoch().ballots().isEmpty());
+        assertThat(world.schedule().nowMillis() - withdrawn)
+                .as("without waiting for heartbeats")
+                .isLessThan(40_000);
+        assertThat(quorum.wish(key(3), false)).isEmpty();
+    }
+
+    @Test
+    void shouldSpendAVoteThatWasCarriedOut() {
+        start(5);
+        world.vote(key(4), true).await("it is added", () -> world.validators().size() == 5);
+        world.runFor(1_000);
+
+        world.nodes().subList(1, 5).forEach(node -> node.quorum().orElseThrow().wish(key(4), false));
+        world.await("it is removed", () -> world.validators().size() == 4);
+        world.awaitFinalBlocks(5);
+
+        assertThat(first().epoch().ballots()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfAnUnknownKeyAndOfALostQuorum() {
+        QuorumNode quorum = start(5).quorum().orElseThrow();
+        assertThat(quorum.riskOf(STRANGER, true)).map(Rejection::reason).contains(RejectionReason.UNSAFE_CHANGE);
+        assertThat(quorum.riskOf(key(4), true)).isEmpty();
+        assertThat(quorum.riskOf(key(2), false)).isEmpty();
+
+        world.nodes().subList(2, 4).forEach(SimulatedNode::kill);
+        world.runFor(1_000);
+
+        assertThat(quorum.riskOf(key(1), false)).map(Rejection::reason).contains(RejectionReason.UNSAFE_CHANGE);
+        assertThat(quorum.riskOf(key(2), false)).isEmpty();
+    }
+
+    @Test
+    void shouldDateBlocksByTheOtherValidatorsIfItsClockIsWrong() {
+        start(4).setClock(540_000);
+        world.runFor(100);
+
+        world.transferEvery(500);
+        for (int block = 0; block < 8; block++) {
+            world.awaitFinalBlocks(1);
+            assertThat(first().chain().head().header().timestampMillis())
+                    .isLessThan(world.schedule().nowMillis() + 5_000);
+        }
+    }
+
+    @Test
+    void shouldNameTheValidatorsThatCauseAStall() {
+        start(4);
+        world.transferEvery(500).awaitFinalBlocks(2);
+        SimulatedNode waiting = world.nodes().get(2);
+
+        world.nodes().getLast().kill();
+        waiting.loseDisk();
+        waiting.start();
+        world.runFor(30_000);
+
+        assertThat(problemOf(first()))
+                .contains("Not connected: " + key(3).toHex().substring(0, 8))
+                .contains("not voting: " + key(2).toHex().substring(0, 8));
+        assertThat(problemOf(waiting)).contains("POST /validators/resume");
+    }
+
+    private static String problemOf(SimulatedNode node) {
+        return node.quorum().orElseThrow().standing().problem().orElseThrow();
+    }
+
+    private SimulatedNode start(int nodes) {
+        world.network().mesh().start();
+        world.addNodes(nodes).runFor(3_000);
+        return first();
+    }
+
+    private SimulatedNode first() {
+        return world.nodes().getFirst();
+    }
+
+    private static PublicKey key(int index) {
+        return SimulatedNode.keyOf(index).publicKey();
+    }
+}

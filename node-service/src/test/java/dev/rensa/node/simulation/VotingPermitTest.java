@@ -1,0 +1,193 @@
+package dev.rensa.node.simulation;
+
+import static dev.rensa.protocol.quorum.VoteKind.FINALIZE;
+import static dev.rensa.protocol.quorum.VoteKind.NOTARIZE;
+import static dev.rensa.protocol.quorum.VoteKind.SKIP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.chain.Column;
+import dev.rensa.node.chain.StorageBatch;
+import dev.rensa.node.quorum.ConsensusMessages;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Vote;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** When a validator may vote after a start, with or without its history. */
+class VotingPermitTest {
+    private static final PrivateKey NEWCOMER = Money.key(4_711);
+    private static final byte[] VOTER_KEY = "quorum-voter".getBytes(StandardCharsets.US_ASCII);
+
+    private final LoneValidator scene = new LoneValidator();
+    private final SimulatedNode node = scene.node;
+    private final long slot = node.slot();
+
+    @Test
+    void shouldNotTakeTheNetworkForANewOneUntilAllOthersSaySo() {
+        loseVolume();
+
+        scene.others.subList(0, 2).forEach(other -> scene.tell(other, ConsensusMessages.answer(0, 1)));
+        assertThat(scene.isVoting()).isFalse();
+        scene.tell(scene.others.getLast(), ConsensusMessages.answer(20, 1));
+        assertThat(scene.isVoting()).isFalse();
+        scene.tell(scene.others.getLast(), ConsensusMessages.answer(0, 2));
+        assertThat(scene.isVoting()).isFalse();
+
+        scene.tell(scene.others.getLast(), ConsensusMessages.answer(0, 1));
+        assertThat(scene.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldVoteAgainTwoSlotsAfterItHasCaughtUp() {
+        loseVolume();
+        skip();
+        scene.answerAll();
+        Block block = scene.block();
+        long first = node.slot();
+
+        scene.tell(scene.peer, ScriptedValidator.whole(block));
+        scene.decide(first, NOTARIZE, block.hash());
+        assertThat(scene.isVoting()).isFalse();
+        skip();
+
+        assertThat(scene.isVoting()).isTrue();
+        assertThat(scene.hasVoted(first, FINALIZE, block.hash())).isFalse();
+    }
+
+    @Test
+    void shouldAskAgainIfTheEpochEndsWhileItWaits() {
+        loseVolume();
+        skip();
+        scene.answerAll();
+
+        scene.changeValidators(NEWCOMER.publicKey());
+        scene.others.add(new ScriptedValidator(scene.world, NEWCOMER));
+        skip();
+        skip();
+        assertThat(scene.isVoting()).isFalse();
+
+        scene.answerAll();
+        skip();
+        skip();
+        assertThat(scene.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldKeepAskingWhileSlotsPassQuickly() {
+        loseVolume();
+        skip();
+        scene.peer.takeHeard();
+
+        for (int i = 0; i < 10; i++) {
+            skip();
+        }
+
+        assertThat(scene.peer.takeHeard()).anyMatch(ConsensusMessages::isQuestion);
+    }
+
+    @Test
+    void shouldNotTakeItselfForNewAfterTheFirstBlock() {
+        loseVolume();
+        scene.announce(scene.block());
+
+        scene.answerAll();
+
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    /** A follower that has lost its volume may be a validator already, by a block that it does not know to be final. */
+    @Test
+    void shouldNotTrustItsEmptyHistoryWhileABlockIsUndecided() {
+        SimulatedNode follower = scene.world.addNodes(4).nodes().getLast();
+        Statement undecided = scene.statement(1, NOTARIZE, BlockHash.fromHex("77".repeat(32)));
+        for (ScriptedValidator other : scene.others) {
+            other.tell(
+                    follower,
+                    ConsensusMessages.certificates(scene.certificate(undecided)),
+                    ConsensusMessages.answer(0, 2));
+        }
+
+        assertThat(follower.storage().get(Column.META, VOTER_KEY)).isNull();
+    }
+
+    @Test
+    void shouldNotReportASlotBelowItsOwnVotes() {
+        skip();
+        scene.propose(scene.block());
+        scene.forgetCertificates();
+
+        scene.restartAfterPowerFailure();
+
+        assertThat(scene.ask(ConsensusMessages.question(0, 1)).stream()
+                        .flatMap(message -> ConsensusMessages.answeredSlotIn(message).stream()))
+                .containsExactly(slot + 1);
+    }
+
+    @Test
+    void shouldWaitIfAPeerReturnsAVoteThatItsStoreLacks() {
+        Vote lost = Vote.sign(
+                scene.statement(slot + 500, SKIP, BlockHash.ZERO), node.chain().networkHash(), SimulatedNode.keyOf(0));
+        scene.restartAfterPowerFailure();
+
+        scene.tell(scene.peer, ConsensusMessages.votes(lost));
+        scene.answerAll();
+
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    @Test
+    void shouldNotTakeAnotherNodesHistoryForItsOwn() {
+        node.storage()
+                .commit(new StorageBatch()
+                        .put(Column.META, VOTER_KEY, scene.peer.key().toBytes()));
+        node.storage().sync();
+
+        scene.restartAfterPowerFailure();
+        skip();
+        scene.answerAll();
+
+        assertThat(scene.isVoting()).isFalse();
+    }
+
+    @Test
+    void shouldVoteAtOnceAfterALateFirstStart() {
+        World world = World.ofValidators(1, 4);
+        world.network().mesh().start();
+        world.addNodes(3).transferEvery(500).awaitFinalBlocks(2);
+
+        world.nodes().getLast().kill();
+        world.addNodes(1);
+
+        world.awaitFinalBlocks(3);
+    }
+
+    @Test
+    void shouldVoteAtOnceWhenItWasAFollowerUntilItWasAdded() {
+        World world = World.ofValidators(1, 4).withoutFirstStartMarks();
+        world.network().mesh().start();
+        world.addNodes(5).transferEvery(500).awaitFinalBlocks(3);
+        SimulatedNode added = world.nodes().getLast();
+        added.kill();
+        world.vote(added.key().key(), true);
+        world.await("it is a validator", () -> world.validators().size() == 5);
+        world.awaitFinalBlocks(2);
+
+        world.nodes().get(1).kill();
+        added.start();
+
+        world.awaitFinalBlocks(3);
+    }
+
+    private void skip() {
+        scene.decide(node.slot(), SKIP, BlockHash.ZERO);
+    }
+
+    private void loseVolume() {
+        node.loseDisk();
+        node.start();
+        scene.world.runFor(100);
+    }
+}
