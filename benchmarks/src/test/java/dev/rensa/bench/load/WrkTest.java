@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +29,8 @@ class WrkTest {
     @TempDir
     Path directory;
 
-    @BeforeAll
-    static void needWrk() {
+    @BeforeEach
+    void needWrk() {
         assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
     }
 
