@@ -25,9 +25,15 @@ final class CellText {
             Pattern.compile("\"([^\"]*)\"|\\[\\$([^\\]-]*)[^\\]]*]|\\\\(.)|([\\p{Sc}%])");
 
     /** Colours, conditions and padding. */
-    private static final Pattern LAYOUT = Pattern.compile("\\[(?!\\$)[^\\]]*]|[_*].|(?i)General");
+    private static final Pattern LAYOUT = Pattern.compile("\\[(?!\\$)[^\\]]*]|[_*].");
 
     private static final Pattern DATE = Pattern.compile("(?i)[ymdhs]");
+    private static final Pattern DAY = Pattern.compile("(?i)[yd]");
+    private static final Pattern PLACEHOLDERS = Pattern.compile("[0#?@][0#?,.]*");
+
+    /** A character that XML cannot carry, such as {@code _x000D_}. */
+    private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
+
     private static final Pattern ZEROS = Pattern.compile("(0+)(?:\\.(0*))?");
 
     private CellText() {}
@@ -35,7 +41,7 @@ final class CellText {
     /**
      * The text; empty for an empty cell.
      *
-     * @throws SheetException if the cell has an error, or a formula without a result
+     * @throws SheetException if the cell has an error, a formula without a result, or a format that shows another number
      */
     static String of(@Nullable Cell cell) {
         if (cell == null) {
@@ -46,27 +52,58 @@ final class CellText {
         if (cell.getType() == CellType.ERROR
                 || hasNoResult
                 || (isFormula && cell.getText().matches("#[A-Z/0]+[!?]?"))) {
-            throw new SheetException(
-                    "the cell " + cell.getAddress() + " has no value: correct it and save the workbook again");
+            throw withoutValue(cell.getAddress().toString());
         }
-        return cell.getValue() instanceof BigDecimal number ? number(cell, number) : cell.getText();
+        return cell.getValue() instanceof BigDecimal number ? number(cell, number) : unescaped(cell.getText());
+    }
+
+    static SheetException withoutValue(String address) {
+        return new SheetException("the cell " + address + " has no value: correct it and save the workbook again");
+    }
+
+    private static String unescaped(String text) {
+        return ESCAPE.matcher(text)
+                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
     }
 
     private static String number(Cell cell, BigDecimal number) {
         if (Math.abs(number.scale()) > MAX_SCALE) {
             return number.toString();
         }
-        String format = LAYOUT.matcher(formatOf(cell).split(";", -1)[0]).replaceAll("");
-        String digits = LITERAL.matcher(format).replaceAll("");
-        if (DATE.matcher(digits).find()) {
-            LocalDateTime time = cell.asDate();
-            return time.toLocalTime().equals(LocalTime.MIDNIGHT)
-                    ? time.toLocalDate().toString()
-                    : time.toString();
+        String format =
+                LAYOUT.matcher(formatOf(cell).split(";", -1)[0]).replaceAll("").replaceAll("(?i)General", "#");
+        String code = LITERAL.matcher(format)
+                .replaceAll(literal -> " ".repeat(literal.group().length()));
+        if (DATE.matcher(code).find()) {
+            return date(cell, code);
         }
-        String unit = unitOf(format);
+        Matcher digits = PLACEHOLDERS.matcher(code);
+        if (!digits.find()) {
+            throw unclear(cell);
+        }
+        String before = shown(format.substring(0, digits.start()));
+        String after = shown(format.substring(digits.end()));
+        // Formats such as 000-0000, "2026-"000 and #,##0, show other digits than the cell has.
+        if (digits.group().endsWith(",") || (before + after).matches("(?s).*[0-9#?].*")) {
+            throw unclear(cell);
+        }
+        return (before + plain(number, digits.group(), (before + after).contains("%")) + after).strip();
+    }
+
+    private static String date(Cell cell, String code) {
+        if (!DAY.matcher(code).find()) {
+            throw unclear(cell);
+        }
+        LocalDateTime time = cell.asDate();
+        return time.toLocalTime().equals(LocalTime.MIDNIGHT)
+                ? time.toLocalDate().toString()
+                : time.toString();
+    }
+
+    /** The number with the zeros that its format adds, and with all its decimals. */
+    private static String plain(BigDecimal number, String digits, boolean isPercent) {
         BigDecimal value = (number.scale() > 0 ? number.round(SHOWN) : number)
-                .movePointRight(unit.contains("%") ? 2 : 0)
+                .movePointRight(isPercent ? 2 : 0)
                 .stripTrailingZeros();
         Matcher zeros = ZEROS.matcher(digits);
         boolean hasZeros = zeros.find();
@@ -75,7 +112,7 @@ final class CellText {
         int padding = hasZeros && value.signum() >= 0
                 ? zeros.group(1).length() - value.toBigInteger().toString().length()
                 : 0;
-        return "0".repeat(Math.max(0, padding)) + text + unit;
+        return "0".repeat(Math.max(0, padding)) + text;
     }
 
     /** ECMA-376 leaves the codes of some built-in formats to the reader's locale: currencies, and East Asian dates. */
@@ -83,18 +120,17 @@ final class CellText {
         int id = Objects.requireNonNullElse(cell.getDataFormatId(), 0);
         boolean isDate = (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
         boolean isCurrency = (id >= 5 && id <= 8) || id == 42 || id == 44;
-        return Objects.requireNonNullElse(cell.getDataFormatString(), isDate ? "ymd" : isCurrency ? "0¤" : "");
+        String format = Objects.requireNonNullElse(cell.getDataFormatString(), "");
+        return !format.isEmpty() ? format : isDate ? "ymd" : isCurrency ? "0¤" : "#";
     }
 
-    private static String unitOf(String format) {
-        StringBuilder unit = new StringBuilder();
-        Matcher literal = LITERAL.matcher(format);
-        while (literal.find()) {
-            for (int group = 1; group <= literal.groupCount(); group++) {
-                unit.append(Objects.requireNonNullElse(literal.group(group), ""));
-            }
-        }
-        // The dash of a format such as 000-000 is no unit, and digits in one would change the number.
-        return unit.toString().replaceAll("[\\s0-9.,-]", "");
+    /** What a part of a format shows, without its quotes and brackets. */
+    private static String shown(String part) {
+        return LITERAL.matcher(part).replaceAll("$1$2$3$4");
+    }
+
+    private static SheetException unclear(Cell cell) {
+        return new SheetException("the format of the cell " + cell.getAddress()
+                + " shows something else than its number: enter it as text, or choose a plain format");
     }
 }

@@ -11,7 +11,7 @@ final class SplitNumber {
     private static final Pattern BEGINNING = Pattern.compile("[^0-9]*[0-9][0-9.]*");
 
     /** Thousands or decimals, perhaps with a unit. Only a number that begins with 0 is certainly no fee. */
-    private static final Pattern END_IN_MEMO = Pattern.compile("[0-9]{1,3}(\\.[0-9]+)?( ?[A-Z]{2,12}| ?mon| ?円)?");
+    private static final Pattern END_IN_MEMO = Pattern.compile("[0-9]{1,3}(\\.[0-9]+)?( ?([a-z]{2,12}|円|コイン))?");
 
     private static final Pattern END_IN_NUMBER = Pattern.compile("0[0-9]+(\\.[0-9]+)?[^0-9]*");
 
@@ -27,8 +27,8 @@ final class SplitNumber {
             Pattern end = names.get(i).equals(Columns.MEMO) ? END_IN_MEMO : END_IN_NUMBER;
             String joined = row.get(i - 1) + "," + row.get(i);
             if (Columns.NUMBERS.contains(names.get(i - 1))
-                    && BEGINNING.matcher(row.get(i - 1)).matches()
-                    && end.matcher(row.get(i)).matches()
+                    && BEGINNING.matcher(Columns.plain(row.get(i - 1))).matches()
+                    && end.matcher(Columns.plain(row.get(i))).matches()
                     && textOf(row, table).contains(joined)) {
                 return "`" + joined + "` can be one number or two cells: write the number without groups and with a"
                         + " decimal point, or put the " + names.get(i) + " in quotes";

@@ -2,20 +2,15 @@ package dev.rensa.wallet.sheet;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
@@ -31,17 +26,11 @@ public final class Workbook {
     /** The first bytes of ZIP (.xlsx, .ods) and OLE 2 (.xls, and workbooks with a password). */
     private static final List<String> BEGINNINGS = List.of("PK\u0003\u0004", "\u00d0\u00cf\u0011\u00e0");
 
-    /** Largest size of all parts after unpacking, in bytes: twice that of 10,000 rows with the longest memos. */
-    private static final int MAX_UNPACKED_BYTES = 16 << 20;
-
     /** Longest text in characters, as for a payout that is sent as text. */
     private static final int MAX_CHARACTERS = 6 << 20;
 
     /** Most cells of a sheet, counting the empty ones between them. */
     private static final int MAX_CELLS = 2_000_000;
-
-    /** A cell beyond the last column that spreadsheets have. The library would allocate all cells before it. */
-    private static final Pattern FAR_CELL = Pattern.compile("\\sr\\s*=\\s*[\"'](?:[$A-Za-z]{4}|[$A-Za-z]*&)");
 
     private static final Pattern THREE_DECIMALS = Pattern.compile("(\\.[0-9]{3})(?![0-9])");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[;,|\t\"\r\n]");
@@ -60,7 +49,7 @@ public final class Workbook {
      */
     public static String text(byte[] file) {
         try {
-            requireBounded(file);
+            WorkbookScan.check(file);
             try (ReadableWorkbook workbook =
                     new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(true, false))) {
                 return onlySheet(workbook);
@@ -71,25 +60,6 @@ public final class Workbook {
             // The library reports damage with many kinds of exceptions.
             throw new SheetException(
                     "this workbook cannot be read: save it as .xlsx without a password, or as `CSV UTF-8`");
-        }
-    }
-
-    private static void requireBounded(byte[] file) throws IOException {
-        try (ZipFile zip = ZipFile.builder()
-                .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
-                .get()) {
-            int left = MAX_UNPACKED_BYTES;
-            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                try (InputStream content = zip.getInputStream(entry)) {
-                    byte[] part = content.readNBytes(left + 1);
-                    left -= part.length;
-                    if (left < 0
-                            || FAR_CELL.matcher(new String(part, StandardCharsets.ISO_8859_1))
-                                    .find()) {
-                        throw tooLarge();
-                    }
-                }
-            }
         }
     }
 
@@ -119,9 +89,7 @@ public final class Workbook {
         while (rows.hasNext()) {
             Row row = rows.next();
             cells += row.getCellCount();
-            if (cells > MAX_CELLS || row.getRowNum() > MAX_CELLS) {
-                throw tooLarge();
-            }
+            WorkbookScan.requireSmall(cells <= MAX_CELLS && row.getRowNum() <= MAX_CELLS);
             String line = line(row, amounts, MAX_CHARACTERS - text.length());
             if (line.isEmpty()) {
                 continue;
@@ -149,9 +117,7 @@ public final class Workbook {
         for (Cell cell : row) {
             String text = CellText.of(cell);
             left -= text.length() + 1;
-            if (left < 0) {
-                throw tooLarge();
-            }
+            WorkbookScan.requireSmall(left >= 0);
             if (amounts.contains(cells.size()) && cell != null && cell.getValue() instanceof BigDecimal) {
                 // A number of the workbook is certain, and a fourth decimal says so in the text.
                 text = THREE_DECIMALS.matcher(text).replaceFirst("$10");
@@ -164,9 +130,5 @@ public final class Workbook {
             cells.removeLast();
         }
         return String.join(";", cells);
-    }
-
-    private static SheetException tooLarge() {
-        return new SheetException("the workbook is too large: copy the payments into a new one");
     }
 }

@@ -17,7 +17,7 @@ const JAPANESE = new Map([
 
 /** The two cells that a number such as 1,000 becomes. Only a number that begins with 0 is certainly no fee. */
 const BEGINNING = /^\D*\d[\d.]*$/;
-const END_IN_MEMO = /^\d{1,3}(\.\d+)?( ?[A-Z]{2,12}| ?mon| ?円)?$/;
+const END_IN_MEMO = /^\d{1,3}(\.\d+)?( ?([a-z]{2,12}|円|コイン))?$/i;
 const END_IN_NUMBER = /^0\d+(\.\d+)?\D*$/;
 
 /** Something that cannot be read with certainty: the key of the page's words for it, and the values in them. */
@@ -83,8 +83,8 @@ function hasHalves(cells) {
 function spills(cells, names, text) {
   return cells.slice(1, names.length).some((cell, before) => {
     const end = names[before + 1] === "memo" ? END_IN_MEMO : END_IN_NUMBER;
-    const isNumber = NUMBERS.includes(names[before]) && BEGINNING.test(cells[before]);
-    return isNumber && end.test(cell) && text.includes(`${cells[before]},${cell}`);
+    const isNumber = NUMBERS.includes(names[before]) && BEGINNING.test(cells[before].normalize("NFKC"));
+    return isNumber && end.test(cell.normalize("NFKC")) && text.includes(`${cells[before]},${cell}`);
   });
 }
 

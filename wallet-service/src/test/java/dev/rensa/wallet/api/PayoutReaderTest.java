@@ -41,6 +41,9 @@ class PayoutReaderTest {
 
     private static final String AIKO = new Address("rns", PublicKey.fromHex("44".repeat(32))).toString();
 
+    private static final String SHARED_FORMULA = "<f t='shared' si='0' ref='B2:XFD2'>" + "1+".repeat(50_000) + "1</f>"
+            + "<v>1</v></c><c><f t='shared' si='0'/>".repeat(200) + "<v>1</v>";
+
     @ParameterizedTest
     @MethodSource("dev.rensa.wallet.fixture.PayoutTexts#all")
     void shouldReadATableAsItIsMeantOrSayWhyNot(PayoutTexts.Case table) {
@@ -128,7 +131,10 @@ class PayoutReaderTest {
                 .row(AIKO, new Cell("<f>0.1+0.2</f><v>0.30000000000000004</v>", "0.00"), 1.125)
                 .row(AIKO, new Cell("<v>1000</v>", "#,##0\\ \"RNS\";[Red]-#,##0"), new Cell("<v>46381</v>", "yyyy/m/d"))
                 .row(AIKO, "5 RNS", new Cell("<v>42</v>", "00000"))
-                .row("合計", new Cell("<f>SUM(B4:B7)</f><v>1006.425</v>", "General"))
+                .row(AIKO, 1, new Cell("<v>42</v>", "\"INV-\"0000"))
+                .row(AIKO, 1, "a_x005F_x0041_ _x0042_")
+                .row(AIKO, 1, new Cell("</c><c r='C10' t='str'><f>D2</f><v></v>", "General"))
+                .row("合計", new Cell("<f>SUM(B4:B10)</f><v>1009.425</v>", "General"))
                 .bytes();
 
         assertThat(read(file, null, "RNS"))
@@ -136,7 +142,10 @@ class PayoutReaderTest {
                         List.of(AIKO, "112500000", "給与; \"12月\""),
                         List.of(AIKO, "30000000", "1.125"),
                         List.of(AIKO, "100000000000", "2026-12-25"),
-                        List.of(AIKO, "500000000", "00042"));
+                        List.of(AIKO, "500000000", "00042"),
+                        List.of(AIKO, "100000000", "INV-0042"),
+                        List.of(AIKO, "100000000", "a_x0041_ B"),
+                        List.of(AIKO, "100000000", ""));
     }
 
     @ParameterizedTest
@@ -156,6 +165,14 @@ class PayoutReaderTest {
                 arguments(under("coins", "1.000"), "can mean 1000 or 1.000"),
                 arguments(under("coins", new Cell("<f>C2*2</f>", "General")), "the cell B2 has no value"),
                 arguments(under("coins", 1).hiddenRow(AIKO, 2), "row 3 is hidden"),
+                arguments(under("coins", 1).hiddenColumn(2), "column 2 is hidden"),
+                arguments(under("coins", new Cell("<f>C2*2</f><v/>", "General")), "the cell B2 has no value"),
+                arguments(under("coins", new Cell("<v>5</v>", "0\",000\"")), "the format of the cell B2"),
+                arguments(under("coins", new Cell("<v>5000</v>", "#,##0,")), "the format of the cell B2"),
+                arguments(under("coins", new Cell("<v>600001</v>", "000-0000")), "the format of the cell B2"),
+                arguments(under("coins", new Cell("<v>0.5</v>", "h:mm")), "the format of the cell B2"),
+                arguments(under("coins", new Cell("</c><c>".repeat(20_000), "General")), "too large"),
+                arguments(under("coins", new Cell(SHARED_FORMULA, "General")), "too large"),
                 arguments(under("coins", 1).twice(), "several sheets"),
                 arguments(under("coins", new Cell("</c><c r='ZZZZZZ2'>", "General")), "too large"),
                 arguments(under("coins", new Cell(" ".repeat(17 << 20), "General")), "too large"));
