@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the dollar signs of keys, passwords and passphrases. SmallRye Config would read them as expressions, also in
  * environment variables. A secret that consists of one expression, such as <code>${DB_PASSWORD}</code>, stays a
- * reference: its text is not secret and must never become a key.
+ * reference: its text is not secret and must never become a key. So does a secret that names a variable which is set,
+ * such as <code>prod-${KEY}</code>.
  */
 // Expressions are expanded at LIBRARY + 300. A lower priority is closer to the sources.
 @Priority(Priorities.LIBRARY + 290)
@@ -29,6 +30,8 @@ public final class LiteralSecrets implements ConfigSourceInterceptor {
 
     /** One expression with the name that it refers to, and perhaps a default. */
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w.-]+)(:.*)?}");
+
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)[:}]");
 
     /** Asks for a setting without the protection. */
     private static final String EXPANDED = "expanded.";
@@ -51,6 +54,10 @@ public final class LiteralSecrets implements ConfigSourceInterceptor {
             return secret;
         }
         Matcher reference = REFERENCE.matcher(secret.getValue());
+        if (!reference.matches()
+                && VARIABLE.matcher(secret.getValue()).results().anyMatch(it -> context.proceed(it.group(1)) != null)) {
+            return secret;
+        }
         ConfigValue source = reference.matches() ? context.proceed(reference.group(1)) : secret;
         if (source == null
                 || source.getValue() == null

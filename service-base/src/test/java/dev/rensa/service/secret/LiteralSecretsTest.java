@@ -45,6 +45,13 @@ class LiteralSecretsTest {
     }
 
     @Test
+    void shouldComposeASecretOfVariablesThatAreSet() {
+        Config config = environment(Map.of("SHOP_KEY", "k7Qm2", "RENSA_ADMIN_KEY", "prod-${SHOP_KEY}"));
+
+        assertThat(config.getValue("rensa.admin-key", String.class)).isEqualTo("prod-k7Qm2");
+    }
+
+    @Test
     void shouldExpandOtherSettings() {
         Config config = environment(Map.of("POD", "7", "RENSA_NAME", "node-${POD}"));
 
