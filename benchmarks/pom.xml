@@ -15,6 +15,8 @@
 
     <properties>
         <test.jvm.compiler>-XX:TieredStopAtLevel=4</test.jvm.compiler>
+        <!-- The quick tier does not build this module, so the rest includes all its tests. -->
+        <test.tags>any() | none()</test.tags>
     </properties>
 
     <dependencies>

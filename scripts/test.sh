@@ -6,9 +6,16 @@ TEST_QUICK_PERCENT=15
 TEST_THREADS=3
 
 test_command() {
-    local what=quick
+    local what=quick argument
     case ${1:--} in
-        -*) ;;
+        -*)
+            for argument in "$@"; do
+                case $argument in
+                    -*) ;;
+                    all | rest | checks | cluster | native | *Test | *IT | *'#'*) fail "Name the tests before the options: ./rensa test $argument …" ;;
+                esac
+            done
+            ;;
         *) what=$1 && shift ;;
     esac
     case $what in
@@ -32,6 +39,8 @@ test_prepare() {
 test_checked() {
     if command -v shellcheck >/dev/null; then
         (cd "$root" && shellcheck rensa scripts/*.sh .ci/run .ci/cluster .ci/native) || fail "The scripts have the faults above."
+    else
+        say "The scripts are not checked, because ShellCheck is missing."
     fi
     rm -rf "$root"/*/target/{classes,test-classes,maven-status}
 }

@@ -23,6 +23,7 @@ class TestCommandTest {
             wallet.PayTest#shouldPay          | -Dtest=wallet/PayTest#shouldPay
             PayIT --strict                    | -Dit.test=PayIT
             NoTest                            | There is no test class 'NoTest'
+            --strict all                      | Name the tests before the options
             --seed many                       | The seed must be a whole number
             """)
     void shouldSelectTestsAndSeeds(String arguments, String expected) throws IOException {
