@@ -80,13 +80,45 @@ class ApiDocumentTest {
                 JsonNode schema = parameter.path("schema");
                 boolean number = schema.path("type").asText().matches("integer|number");
                 boolean path = parameter.path("in").asText().equals("path");
-                if (number ? !schema.has("minimum") : path && !schema.has("pattern")) {
+                if (number ? !(schema.has("minimum") && schema.has("maximum")) : path && !schema.has("pattern")) {
                     unbounded.add(name + " " + parameter.path("name").asText());
                 }
             }
         });
 
         assertThat(unbounded).isEmpty();
+    }
+
+    @Test
+    void shouldGiveTheFormatOfCursorsAndListsInQueries() {
+        List<String> withPattern = new ArrayList<>();
+        forEveryOperation((name, operation) -> {
+            for (JsonNode parameter : operation.path("parameters")) {
+                if (parameter.path("schema").has("pattern")) {
+                    withPattern.add(name + " " + parameter.path("name").asText());
+                }
+            }
+        });
+
+        assertThat(withPattern)
+                .contains(
+                        "get /api/address/{address}/history after",
+                        "get /api/reorganisations after",
+                        "get /api/replay after",
+                        "get /api/lab/odds attackers",
+                        "get /api/events types");
+    }
+
+    /** Generators name the methods of a client after the operations. */
+    @Test
+    void shouldNameEveryOperation() {
+        List<String> ids = new ArrayList<>();
+        forEveryOperation((name, operation) -> {
+            assertThat(operation.has("operationId")).as(name).isTrue();
+            ids.add(operation.path("operationId").asText());
+        });
+
+        assertThat(ids).contains("getBlock", "submitTransaction").doesNotHaveDuplicates();
     }
 
     @Test

@@ -71,7 +71,8 @@ final class PeerSearch implements AutoCloseable {
     private @Nullable Future<?> next;
     private boolean repeat;
 
-    private volatile boolean active;
+    /** Whether searches may run. Tests set it to search without the schedule of {@link #begin}. */
+    volatile boolean active;
 
     PeerSearch(
             NodeConfig config,

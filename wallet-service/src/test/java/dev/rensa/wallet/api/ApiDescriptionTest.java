@@ -78,6 +78,22 @@ class ApiDescriptionTest {
         assertThat(unclear).isEmpty();
     }
 
+    /** Generators name the methods of a client after the operations. */
+    @Test
+    void shouldNameEveryOperation() throws IOException {
+        List<String> ids = new ArrayList<>();
+        for (var path : description().at("/paths").properties()) {
+            for (var method : path.getValue().properties()) {
+                assertThat(method.getValue().has("operationId"))
+                        .as(method.getKey() + " " + path.getKey())
+                        .isTrue();
+                ids.add(method.getValue().path("operationId").asText());
+            }
+        }
+
+        assertThat(ids).contains("createWallet", "createTransfer").doesNotHaveDuplicates();
+    }
+
     private static JsonNode description() throws IOException {
         return new ObjectMapper()
                 .readTree(RestAssured.get("/q/openapi?format=json").asString());

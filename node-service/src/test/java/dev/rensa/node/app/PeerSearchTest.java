@@ -1,0 +1,71 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.peer.HostLookups;
+import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.PeerNode;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When a node searches for peers. The nodes listen on loopback. */
+class PeerSearchTest {
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        vertx.close().toCompletionStage().toCompletableFuture().join();
+    }
+
+    @Test
+    void shouldDialAnAddressFromTheFirstPeerAtOnce() {
+        try (PeerNode joiner = PeerNode.start(vertx, 1);
+                PeerNode first = PeerNode.start(vertx, 2);
+                PeerNode shared = PeerNode.start(vertx, 3);
+                PeerSearch search = search(joiner)) {
+            // No search is scheduled, so only the shared address can cause one.
+            search.active = true;
+            joiner.transport().dial(first.address()).toCompletableFuture().join();
+            PeerNode.await("the first peer", () -> isConnected(joiner, first));
+
+            search.learned(joiner.transport().links().getFirst().info(), List.of(shared.address()));
+
+            PeerNode.await("a link to the shared address", () -> isConnected(joiner, shared));
+        }
+    }
+
+    private static boolean isConnected(PeerNode node, PeerNode other) {
+        return node.transport().links().stream().map(PeerLink::key).anyMatch(other.key()::equals);
+    }
+
+    private PeerSearch search(PeerNode node) {
+        NodeConfig config = new SmallRyeConfigBuilder()
+                .withMapping(NodeConfig.class)
+                .withSources(new PropertiesConfigSource(Map.of("rensa.discovery.interval", "1h"), "test", 100))
+                .addDiscoveredConverters()
+                .build()
+                .getConfigMapping(NodeConfig.class);
+        InstantSource clock = InstantSource.system();
+        return new PeerSearch(
+                config,
+                node.transport(),
+                AddressBook.open(directory, clock),
+                PeerNode.NETWORK,
+                clock,
+                new Random(1),
+                vertx,
+                new HostLookups());
+    }
+}
