@@ -16,6 +16,7 @@ import java.util.Objects;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A replica saw its payment in a block that the writer of the list of blocks never followed, and goes on from that list. Both
  * may see the chain at different times: a look is asked for by the test.
  */
+@Tag("postgres")
 class ChainTakeoverTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));

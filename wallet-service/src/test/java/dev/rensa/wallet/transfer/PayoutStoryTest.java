@@ -13,6 +13,7 @@ import dev.rensa.wallet.key.Account;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class PayoutStoryTest {
     }
 
     @Test
+    @Tag("postgres")
     void shouldAcceptAPayoutOnceWhenTwoReplicasAreAskedAtOnce() {
         TestDatabase database = TestDatabase.postgresql();
         try (WalletBench first = new WalletBench(database, directory, chain, nodes);

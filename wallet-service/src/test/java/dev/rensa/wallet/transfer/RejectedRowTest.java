@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests share a commit; what the database does not take of one must not fail the others. */
+@Tag("postgres")
 class RejectedRowTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));

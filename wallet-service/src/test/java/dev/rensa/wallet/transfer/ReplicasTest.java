@@ -18,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two wallets on one PostgreSQL. */
+@Tag("postgres")
 class ReplicasTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
