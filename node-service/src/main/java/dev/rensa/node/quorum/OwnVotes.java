@@ -30,6 +30,8 @@ final class OwnVotes {
     private static final byte[] CERTIFICATES_KEY = key("quorum-certificates");
     private static final byte[] BLOCK_KEY = key("quorum-block");
     private static final byte[] EARLIER_BLOCKS_KEY = key("quorum-earlier-blocks");
+    private static final byte[] FIRST_EPOCH_KEY = key("quorum-first-epoch");
+    private static final long NO_EPOCH = -1;
 
     private final ChainStorage storage;
     private final PublicKey self;
@@ -40,6 +42,9 @@ final class OwnVotes {
 
     /** Lowest slot of the epoch in which it may vote. */
     private long fromSlot;
+
+    /** The epoch in which answers have let this node begin without a wait. It applies until the first vote. */
+    private long firstEpoch = NO_EPOCH;
 
     private long highestSlot;
     private Optional<Hash> epoch = Optional.empty();
@@ -52,6 +57,7 @@ final class OwnVotes {
         byte[] voter = storage.get(Column.META, VOTER_KEY);
         if (stored != null && (voter == null || PublicKey.of(voter).equals(self))) {
             ByteReader.decodeAll(stored, this::read);
+            list(FIRST_EPOCH_KEY, ByteReader::readU63).forEach(number -> firstEpoch = number);
         }
     }
 
@@ -126,13 +132,31 @@ final class OwnVotes {
      * @param recovered lost votes that peers have returned
      */
     void permitFrom(long slot, List<Vote> recovered) {
+        permit(slot, recovered, NO_EPOCH);
+    }
+
+    /**
+     * Permits voting without a wait, if this node begins as soon as it can. The validators of an epoch may have left long
+     * ago, so their answers say nothing about later epochs.
+     */
+    void permitAsNew(EpochState state) {
+        permit(0, List.of(), nextEpochAsValidator(state));
+    }
+
+    private long nextEpochAsValidator(EpochState state) {
+        return state.epoch() + (state.validators().contains(self) ? 0 : 1);
+    }
+
+    private void permit(long slot, List<Vote> recovered, long onlyInEpoch) {
         recovered.stream().filter(vote -> !votes.contains(vote)).forEach(votes::add);
         fromSlot = slot;
         if (slot > 0) {
             highestSlot = Math.min(highestSlot, slot - 1);
         }
         isKnown = true;
-        save(new StorageBatch());
+        firstEpoch = onlyInEpoch;
+        List<Long> stored = onlyInEpoch == NO_EPOCH ? List.of() : List.of(onlyInEpoch);
+        save(new StorageBatch().put(Column.META, FIRST_EPOCH_KEY, bytes(stored, ByteWriter::writeU63)));
     }
 
     /**
@@ -177,6 +201,9 @@ final class OwnVotes {
     /** Forgets the votes of earlier slots and epochs. The next write removes them from the disk. */
     void keepOnlyAfter(EpochState state) {
         Hash present = state.epochId();
+        if (firstEpoch != NO_EPOCH && highestSlot == 0 && firstEpoch != nextEpochAsValidator(state)) {
+            isKnown = false;
+        }
         // A new epoch may begin with a slot below the one that the validator waited for.
         if (isComplete() && !epoch.orElse(present).equals(present)) {
             fromSlot = 0;

@@ -281,6 +281,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     @Override
+    public boolean isBeforeTrustedBlock() {
+        return height() < chain.trustedHeight();
+    }
+
+    @Override
     public boolean isNewValidator() {
         return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
     }

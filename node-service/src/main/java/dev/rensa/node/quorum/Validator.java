@@ -152,7 +152,7 @@ final class Validator {
         if (outcome == Tally.Outcome.FORGED || !vote.validator().equals(self)) {
             return outcome != Tally.Outcome.FORGED;
         }
-        if (!permit.isGranted() && slot > slots().finalSlot()) {
+        if (!permit.isGranted() && slot > slots().finalSlot() && permit.wouldLearnFrom(slot)) {
             // A restored copy may be so far behind that it does not count the vote.
             if (!isNew && !vote.isSignedFor(networkHash)) {
                 return false;
@@ -172,8 +172,8 @@ final class Validator {
 
     /** Performs all actions that are due. */
     void step() {
-        if (permit.isAsking(validators())) {
-            permit.look(validators(), node.height(), slots(), node.isNewValidator());
+        if (permit.isAsking(validators()) && !node.isBeforeTrustedBlock()) {
+            permit.look(tally.epoch(), node.height(), slots(), node.isNewValidator());
         }
         boolean again = true;
         while (again) {

@@ -19,6 +19,9 @@ interface ValidatorHost {
     /** Height of the head. */
     long height();
 
+    /** Whether the head is below the trusted block. The validators of its epoch may then be former ones. */
+    boolean isBeforeTrustedBlock();
+
     /** Whether the head is the block that made this node a validator. */
     boolean isNewValidator();
 

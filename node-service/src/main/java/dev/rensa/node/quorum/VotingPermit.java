@@ -42,6 +42,11 @@ final class VotingPermit {
         answers.put(validator, position);
     }
 
+    /** Whether a vote of this node in that slot would be the first sign of lost votes. */
+    boolean wouldLearnFrom(long slot) {
+        return !hasLostVotes && slot > own.highestSlot();
+    }
+
     /** A peer sent a valid vote of this node, for a slot after the newest final block. */
     void heardOwnVote(long slot) {
         hasLostVotes |= slot > own.highestSlot();
@@ -71,13 +76,19 @@ final class VotingPermit {
         isGranted = true;
     }
 
+    private void grantAsNew(EpochState epoch) {
+        own.permitAsNew(epoch);
+        isGranted = true;
+    }
+
     /**
      * Grants the permit if the answers allow it.
      *
      * @param height of the newest final block here
      * @param isNew whether that block made this node a validator
      */
-    void look(Validators validators, long height, Slots slots, boolean isNew) {
+    void look(EpochState epoch, long height, Slots slots, boolean isNew) {
+        Validators validators = epoch.validators();
         if (hasAllVotes()) {
             // The answers are a chance to notice a restored copy.
             isGranted = answers.size() >= validators.quorum() - 1;
@@ -85,11 +96,11 @@ final class VotingPermit {
             if (!validators.contains(self)) {
                 // An undecided block may have ended the epoch already, and made this node a validator.
                 if (slots.undecided().isEmpty()) {
-                    grant(0, List.of());
+                    grantAsNew(epoch);
                 }
             } else if (isNew && !own.isKnown() && !hasLostVotes && slots.current() == slots.finalSlot() + 1) {
                 // The epoch has just begun, and the others may have no quorum without this validator.
-                grant(0, List.of());
+                grantAsNew(epoch);
             } else {
                 grant(slots.current() + 2, List.of());
                 events.historyMissing(self, own.fromSlot());

@@ -38,6 +38,7 @@ class ConsensusMutantsTest {
             VotingRulesTest.class,
             HostilePeerTest.class,
             VotingPermitTest.class,
+            FormerAnswersTest.class,
             TrustedBlockTest.class,
             ValidatorOperationTest.class);
 
