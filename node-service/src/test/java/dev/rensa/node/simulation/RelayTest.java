@@ -270,18 +270,18 @@ class RelayTest {
         assertThat(node.chain().head().hash()).isEqualTo(block.hash());
     }
 
+    /** The transport refuses a response without a request, so one that arrives here is only late. */
     @Test
-    void shouldBlameForTransactionsThatWereNotAskedForOrNotNamed() {
+    void shouldBlameForTransactionsThatWereNotNamedButNotForLateOnes() {
         ScriptedPeer peer = peer(1);
         Block block = mineElsewhere(transfer(0));
         peer.says(new Message.BlockTransactions(block.hash(), block.transactions()));
-        assertThat(peer.blames()).containsExactly(RejectionReason.UNEXPECTED_MESSAGE);
+        assertThat(peer.blames()).isEmpty();
 
         peer.says(compact(block));
         peer.says(new Message.BlockTransactions(block.hash(), List.of(transfer(1))));
 
-        assertThat(peer.blames())
-                .containsExactly(RejectionReason.UNEXPECTED_MESSAGE, RejectionReason.WRONG_TRANSACTIONS_ROOT);
+        assertThat(peer.blames()).containsExactly(RejectionReason.WRONG_TRANSACTIONS_ROOT);
     }
 
     @Test
