@@ -86,10 +86,11 @@ maven_explain() {
     log=$(maven_log)
     say
     if grep -qE '^\[(ERROR|FATAL)\]' "$log"; then
-        # Maven repeats the reason at the end, after all errors that tests have logged.
+        # Maven repeats its errors at the end, after those that tests have logged. It does not repeat the compiler's warnings.
+        grep -E '^\[WARNING\] .*\.java:\[' "$log" | head -n 10
         awk '/BUILD FAILURE/ { count = 0 }
             /To see the full stack trace/ { exit }
-            /^\[(ERROR|FATAL)\] +[^ ]/ || /^\[WARNING\] .*\.java:/ { lines[count++] = $0 }
+            /^\[(ERROR|FATAL)\] +[^ ]/ { lines[count++] = $0 }
             END { for (i = 0; i < count && i < 20; i++) print substr(lines[i], 1, 600) }' "$log"
     else
         tail -n 10 "$log"

@@ -104,7 +104,7 @@ class VerifyBrowserTest extends BrowserStories {
                 page,
                 "#genesis",
                 GenesisDocument.of(VotingNetwork.genesis("Another")).toJson());
-        assertThat(page.locator("#outcomes p:visible")).containsText("別のネットワーク");
+        assertThat(page.locator("#outcomes [data-reason]:visible")).containsText("別のネットワーク");
         choose(page, "#genesis", "{}");
         assertThat(page.locator("#outcomes h2:visible")).hasText("検証できませんでした");
         choose(page, "#genesis", GenesisDocument.of(GENESIS).toJson());

@@ -63,7 +63,12 @@ class FirstBuildTest {
 
     @Test
     void shouldNotRepeatABuildWhoseSourcesAreWrong() throws IOException {
-        var outcome = build("echo '[ERROR] COMPILATION ERROR :'; echo '[ERROR] A.java:[1,2] ; expected'; exit 1");
+        var outcome = build("""
+                echo '[WARNING] A.java:[1,2] unused variable'
+                echo '[INFO] BUILD FAILURE'
+                echo '[ERROR] Compilation failure: warnings found'
+                exit 1
+                """);
 
         assertThat(outcome.output()).contains("A.java:[1,2]", "The sources do not compile");
         assertThat(outcome.succeeded()).isFalse();

@@ -133,7 +133,8 @@ final class WorkbookScan {
         isText = attribute(xml, "t").matches("str|inlineStr");
         isFormula = false;
         int named = 0;
-        for (char letter : address.toCharArray()) {
+        for (int i = 0; i < address.length(); i++) {
+            char letter = address.charAt(i);
             if (letter != '$' && (letter < '0' || letter > '9')) {
                 requireSmall(letter >= 'A' && letter <= 'Z');
                 named = named * 26 + letter - 'A' + 1;
