@@ -114,6 +114,16 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     @Override
+    public long nonceAfterOpen(BlockHash network, PublicKey sender) {
+        return database.queryOne(
+                        "SELECT COALESCE(MAX(nonce) + 1, 0) FROM transfer WHERE network = ? AND sender = ?"
+                                + " AND state IN ('reserved', 'signed', 'submitted', 'mined')",
+                        texts(List.of(network.toHex(), sender.toHex())),
+                        row -> row.getLong(1))
+                .orElse(0L);
+    }
+
+    @Override
     public List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions) {
         Set<String> payers = new HashSet<>(among(
                 "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ",

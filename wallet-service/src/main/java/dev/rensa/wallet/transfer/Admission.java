@@ -68,7 +68,8 @@ final class Admission {
                 ? lane.promised(view.nextNonce())
                 : foreignSpending.promised(sender, store.promised(ledger.network(), sender, view.nextNonce()));
         if (cost > view.balance() - promised) {
-            requirePaidOrPayable(requested, view, promised, here && lane.isBehind(view));
+            boolean isBehind = here ? !lane.isCertain() : ledger.recognition().isBehind(sender, view);
+            requirePaidOrPayable(requested, view, promised, isBehind);
         }
         if (here) {
             requested.forEach(ledger::add);
@@ -79,6 +80,7 @@ final class Admission {
 
     /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */
     private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long promised, boolean isBehind) {
+        ledger.recognition().refresh();
         Recognition.Matches matches = ledger.recognition().search(requested);
         long unpaid =
                 cost(requested.stream().filter(each -> !matches.mayBePaid(each)).toList());

@@ -75,14 +75,15 @@ final class Lane {
     }
 
     /** Whether a view has mined nonces that this lane never assigned or saw. */
-    boolean isBehind(AccountView view) {
+    private boolean isBehind(AccountView view) {
         return view.nextNonce() > nextNonce;
     }
 
-    /** Whether nodes have pending transactions of this account that this wallet did not create. */
+    /** Whether nodes have pending transactions of this account that no transfer of this lane explains. */
     boolean hasForeignPending(AccountView view) {
         for (long nonce = Math.max(view.nextNonce(), explainedBelow); nonce < view.pendingNextNonce(); nonce++) {
-            if (!byNonce.containsKey(nonce)) {
+            Transfer holder = byNonce.get(nonce);
+            if (holder == null || !keepsNonce(holder, view)) {
                 return true;
             }
         }
@@ -93,7 +94,20 @@ final class Lane {
     private boolean hasForeignQueued(AccountView view) {
         long queued = view.pendingTransactions() - (view.pendingNextNonce() - view.nextNonce());
         return queued > 0
-                && queued > byNonce.tailMap(view.pendingNextNonce(), true).size();
+                && queued
+                        > byNonce.tailMap(view.pendingNextNonce(), true).values().stream()
+                                .filter(holder -> keepsNonce(holder, view))
+                                .count();
+    }
+
+    /**
+     * Whether a transfer cannot have passed its nonce on, even in commits that the database has lost. It can if it has
+     * expired, or if no node has confirmed its transaction.
+     */
+    private static boolean keepsNonce(Transfer holder, AccountView view) {
+        long validUntil = holder.validUntil();
+        return (holder.state() == TransferState.SUBMITTED || holder.state() == TransferState.MINED)
+                && (validUntil == 0 || view.height() < validUntil);
     }
 
     /**
@@ -104,16 +118,22 @@ final class Lane {
         known = true;
         explainedBelow = nonceAfterFinal;
         nextNonce = Math.max(nextNonce, nonceAfterFinal);
-        long afterMined = byNonce.entrySet().stream()
-                .filter(holder -> holder.getValue().state() == TransferState.MINED)
-                .mapToLong(holder -> holder.getKey() + 1)
-                .reduce(nonceAfterFinal, Math::max);
         if (view.nextNonce() < nonceAfterFinal
-                || view.nextNonce() > afterMined
+                || hasUnexplainedMined(view)
                 || hasForeignPending(view)
                 || hasForeignQueued(view)) {
             doubt = new Doubt();
         }
+    }
+
+    private boolean hasUnexplainedMined(AccountView view) {
+        for (long nonce = explainedBelow; nonce < view.nextNonce(); nonce++) {
+            Transfer holder = byNonce.get(nonce);
+            if (holder == null || holder.state() != TransferState.MINED || !keepsNonce(holder, view)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Applies a node's view of the account, which may be stale. A used nonce that is free here raises a doubt. */

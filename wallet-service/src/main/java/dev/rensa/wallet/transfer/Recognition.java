@@ -61,6 +61,14 @@ final class Recognition {
         lane.learn(view);
     }
 
+    /** Whether a view has transactions that are not stored. This serves for a lane that another replica holds. */
+    boolean isBehind(PublicKey sender, AccountView view) {
+        // Open transfers are read first, so that none is missed while it becomes final.
+        long stored = Math.max(store.nonceAfterOpen(network, sender), store.nonceAfterFinal(network, sender));
+        return view.pendingNextNonce() > Math.max(stored, view.nextNonce())
+                || (view.nextNonce() > stored && !covers(view));
+    }
+
     /** Whether the unknown transactions up to the block of a view are stored. */
     boolean covers(AccountView view) {
         return store.followedUpTo(network, view.height())

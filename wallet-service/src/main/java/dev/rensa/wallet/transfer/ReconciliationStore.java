@@ -16,6 +16,9 @@ public interface ReconciliationStore {
     /** The nonce after that of a sender's last final transfer on the current chain; 0 without one. */
     long nonceAfterFinal(BlockHash network, PublicKey sender);
 
+    /** The nonce after the highest one of a sender's open transfers; 0 without one. */
+    long nonceAfterOpen(BlockHash network, PublicKey sender);
+
     /** Those of the transactions that a paying account sent, and that are stored neither with a transfer nor as unknown. */
     List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions);
 

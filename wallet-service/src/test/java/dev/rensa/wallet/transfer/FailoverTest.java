@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -87,6 +88,38 @@ class FailoverTest {
                             Objects::nonNull);
             bench.runUntil(() -> bench.isIn(repeated, TransferState.FINAL));
 
+            assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
+        }
+    }
+
+    @Test
+    void shouldNotRefuseAForgottenRequestForLackOfFundsAtAReplicaThatDoesNotServeItsAccount() {
+        Account payer;
+        try (WalletBench before = bench()) {
+            payer = before.wallets().create("till").wallet().accounts().getFirst();
+            chain.fund(payer.key(), 11);
+            before.round();
+            before.pay(payer, RECIPIENT, 1, "first").join();
+            endReplication();
+            before.pay(payer, RECIPIENT, 10, "order").join();
+            before.lookUntil(() -> chain.mempoolSize() == 2);
+        }
+        chain.mine();
+        failOver();
+        database.execute("DELETE FROM replica");
+
+        try (WalletBench holder = bench();
+                WalletBench asked = bench()) {
+            WriterReplies.await(holder.engine().writer().with(chain.network(), Ledger::openCount));
+            assertThatThrownBy(asked.pay(payer, RECIPIENT, 10, "order")::join)
+                    .hasMessageContaining("may have paid this request already");
+
+            holder.round();
+            Transfer repeated = asked.pay(payer, RECIPIENT, 10, "order").join().transfer();
+            assertThatThrownBy(asked.pay(payer, RECIPIENT, 10, "new")::join)
+                    .cause()
+                    .hasFieldOrPropertyWithValue("code", TransferRefusedException.INSUFFICIENT_FUNDS);
+            holder.runUntil(() -> holder.isIn(repeated, TransferState.FINAL));
             assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
         }
     }
