@@ -250,6 +250,20 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
+    public Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
+        return database.queryOne(
+                        SELECT + " WHERE network = ? AND sender = ? AND state = 'final' AND chain = 0 AND nonce < ?"
+                                + " ORDER BY nonce DESC LIMIT 1",
+                        statement -> {
+                            statement.setString(1, network.toHex());
+                            statement.setString(2, sender.toHex());
+                            statement.setLong(3, belowNonce);
+                        },
+                        TransferRows::read)
+                .map(this::withFormer);
+    }
+
+    @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
         return withFormer(database.query(
                 SELECT + " WHERE network = ? AND state = 'final' AND height > ? ORDER BY id",

@@ -55,16 +55,29 @@ final class BlockEntry {
                 sendBack(ledger, transfer);
             }
         }
-        reopened.stream().filter(each -> ledger.holds(each.sender())).forEach(each -> reopen(ledger, each));
+        for (Transfer lost : reopened) {
+            if (ledger.holds(lost.sender())) {
+                reopen(ledger, lost);
+            } else {
+                // The replica that serves it may stop before it notices the loss.
+                ledger.unchecked().addSender(lost.sender());
+            }
+        }
     }
 
-    /** If another transfer has its nonce by now, nodes have the transaction of that one. */
-    private static void reopen(Ledger ledger, Transfer lost) {
+    /**
+     * Returns a lost final transfer to the nodes. It ends instead if another transfer has its nonce by now, because nodes
+     * have the transaction of that one.
+     *
+     * @return the transfer if this call has opened it
+     */
+    static Optional<Transfer> reopen(Ledger ledger, Transfer lost) {
         long nonce = Objects.requireNonNull(lost.nonce(), "a final transfer has a nonce");
         Optional<Transfer> holder = ledger.holderOf(lost.sender(), nonce);
         if (holder.isEmpty()) {
-            sendBack(ledger, lost);
-        } else if (!holder.get().id().equals(lost.id())) {
+            return Optional.of(sendBack(ledger, lost));
+        }
+        if (!holder.get().id().equals(lost.id())) {
             ledger.end(
                     lost,
                     TransferState.REPLACED,
@@ -72,6 +85,7 @@ final class BlockEntry {
                     "the chain lost its block, and transfer " + holder.get().id() + " has its nonce " + nonce
                             + ": request this transfer again when that one is final");
         }
+        return Optional.empty();
     }
 
     /** Its block is no longer on the chain. */

@@ -48,7 +48,7 @@ final class Ledger {
 
     private final Admission admission;
     private final Recognition recognition;
-    private UncheckedTransfers unchecked = new UncheckedTransfers();
+    private final UncheckedTransfers unchecked = new UncheckedTransfers();
 
     private Ledger(
             BlockHash network,
@@ -131,14 +131,13 @@ final class Ledger {
     }
 
     /**
-     * Marks all open transfers for a check against the chain. The list of followed blocks was replaced without undoing
+     * Marks the transfers of all lanes for a check against the chain. The list of followed blocks was replaced without undoing
      * the old blocks.
      */
     void doubtAll() {
         if (heldLanes.isShared()) {
-            UncheckedTransfers fresh = new UncheckedTransfers();
-            open.all().forEach(fresh::add);
-            unchecked = fresh;
+            open.all().forEach(unchecked::add);
+            open.senders().stream().filter(this::holds).forEach(unchecked::addSender);
         }
     }
 
@@ -168,13 +167,19 @@ final class Ledger {
     }
 
     private void takeIn(Set<PublicKey> senders) {
-        senders.forEach(sender -> store.open(network, sender).forEach(this::takeIn));
+        for (PublicKey sender : senders) {
+            store.open(network, sender).forEach(this::takeIn);
+            if (heldLanes.isShared()) {
+                unchecked.addSender(sender);
+            }
+        }
     }
 
     private void takeIn(Transfer transfer) {
         open.add(transfer);
         if (heldLanes.isShared()) {
             unchecked.add(transfer);
+            unchecked.addSender(transfer.sender());
         }
     }
 

@@ -39,6 +39,11 @@ final class OpenTransfers {
         return lanes.computeIfAbsent(sender, key -> new Lane());
     }
 
+    /** The senders of all lanes. */
+    List<PublicKey> senders() {
+        return List.copyOf(lanes.keySet());
+    }
+
     /** Senders that have transfers which are not final yet, or whose lanes are in doubt. */
     List<PublicKey> busySenders() {
         return lanes.entrySet().stream()

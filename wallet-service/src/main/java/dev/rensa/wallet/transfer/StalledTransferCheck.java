@@ -92,10 +92,16 @@ final class StalledTransferCheck {
         broadcaster.accept(WriterReplies.await(
                 writer.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
-        if (follower.missingBlocks() == 0 && view.height() >= follower.height()) {
+        if (follower.missingBlocks() == 0 && view.height() >= follower.height() && isChecked(network, sender)) {
             unblock(network, chain, sender, view);
         }
         displaced.forEach(transfer -> conclude(network, chain, transfer));
+    }
+
+    private boolean isChecked(Network network, PublicKey sender) {
+        return !writer.isShared()
+                || WriterReplies.await(writer.with(
+                        network.hash(), ledger -> !ledger.unchecked().hasSender(sender)));
     }
 
     /** Nodes are asked for their fees only where something is to be paid. */
@@ -156,7 +162,7 @@ final class StalledTransferCheck {
         }
         Recognition recognition = ledger.recognition();
         recognition.learn(lane, sender, view);
-        if (view.height() >= follower.height()) {
+        if (view.height() >= follower.height() && !ledger.unchecked().hasSender(sender)) {
             lane.doubt().ifPresent(doubt -> doubt.check(ledger, sender, view));
         }
         List<Transfer> deliver = new ArrayList<>(ledger.sign(recognition.adopt(ledger, lane.reserved())));

@@ -153,6 +153,7 @@ public final class Tracker {
     }
 
     private void lookAfterTransfers(Network network, ChainReader chain, ChainFollower current) {
+        new LostTransferCheck(store, writer, heartbeat).compare(chain, current);
         new TakeoverCheck(writer, heartbeat).compare(network, chain, current);
         long now = clock.millis();
         if (now - caredAtMillis >= settings.resubmitInterval().toMillis()) {

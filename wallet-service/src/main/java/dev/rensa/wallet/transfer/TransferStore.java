@@ -88,6 +88,9 @@ public interface TransferStore {
     /** Such a transfer by its transaction. */
     Optional<Transfer> findEnded(BlockHash network, TransactionId transaction);
 
+    /** A sender's final transfer on the current chain that has the highest nonce below a limit. */
+    Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce);
+
     /** Final transfers whose block is above a height. */
     List<Transfer> finalAbove(BlockHash network, long height);
 

@@ -25,6 +25,7 @@
 ///
 /// **A lane assigns no nonce while a used nonce is unexplained** (`Doubt`). It waits until these transactions are in
 /// stored blocks. The mempool is not searched instead, because its content differs between nodes and is not final.
+/// A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed it on.
 /// Without unknown transactions all this costs one hash per transfer and one query per lane.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
@@ -46,7 +47,7 @@
 /// and expires by itself.
 ///
 /// **Transfers that a replica takes over are compared with the chain first.** The former replica may have
-/// failed before it read the latest blocks.
+/// failed before it read the latest blocks. The account's last final transfers are compared too (`LostTransferCheck`).
 ///
 /// **While the vault is locked, new transfers are rejected.** Transfers that were accepted before keep their
 /// nonces and are signed after the next unlock.

@@ -1,0 +1,103 @@
+package dev.rensa.wallet.transfer;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.node.ChainReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Reopens final transfers that the chain lost while another replica served their account. That replica may have stopped
+ * before it noticed the loss. Not thread-safe.
+ */
+final class LostTransferCheck {
+
+    private final TransferStore store;
+    private final TransferWriter writer;
+    private final Heartbeat heartbeat;
+
+    LostTransferCheck(TransferStore store, TransferWriter writer, Heartbeat heartbeat) {
+        this.store = store;
+        this.writer = writer;
+        this.heartbeat = heartbeat;
+    }
+
+    /** Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round. */
+    void compare(ChainReader chain, ChainFollower follower) {
+        if (!writer.isShared() || follower.missingBlocks() > 0) {
+            return;
+        }
+        BlockHash network = follower.network();
+        List<PublicKey> senders = WriterReplies.await(
+                writer.with(network, ledger -> ledger.unchecked().senders()));
+        for (PublicKey sender : senders) {
+            lostOf(sender, chain, follower)
+                    .ifPresent(lost -> WriterReplies.await(writer.with(network, ledger -> {
+                        reopen(ledger, sender, lost);
+                        return true;
+                    })));
+        }
+    }
+
+    /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
+    private Optional<List<Transfer>> lostOf(PublicKey sender, ChainReader chain, ChainFollower follower) {
+        List<Transfer> lost = new ArrayList<>();
+        long below = Long.MAX_VALUE;
+        while (true) {
+            heartbeat.beat();
+            Transfer transfer =
+                    store.lastFinal(follower.network(), sender, below).orElse(null);
+            // A transfer without a mark may be from before a network reset of which the database has no note.
+            if (transfer == null || transfer.mark() == null) {
+                return Optional.of(lost);
+            }
+            long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
+            BlockHash block = Objects.requireNonNull(transfer.block(), "a final transfer has a block");
+            if (follower.hasFollowed(height, block.toHex())) {
+                return Optional.of(lost);
+            }
+            Optional<BlockHash> there = chain.hashAt(height);
+            if (there.filter(block::equals).isPresent()) {
+                return Optional.of(lost);
+            }
+            if ((there.isEmpty() || height > follower.height()) && !wentBackBelow(transfer, height)) {
+                return Optional.empty();
+            }
+            lost.add(transfer);
+            below = Objects.requireNonNull(transfer.nonce(), "a final transfer has a nonce");
+        }
+    }
+
+    /** Whether the wallet has found that the chain lost this height since the transfer became final. */
+    private boolean wentBackBelow(Transfer transfer, long height) {
+        DivergenceNotice last = WriterReplies.await(writer.with(
+                        transfer.network(),
+                        ledger -> Optional.ofNullable(ledger.recognition().lastDivergence())))
+                .orElse(null);
+        return last != null
+                && last.type() == NoticeType.CHAIN_BEHIND
+                && last.divergence().block().height() >= height
+                && last.atMillis() >= transfer.updatedAtMillis();
+    }
+
+    private void reopen(Ledger ledger, PublicKey sender, List<Transfer> lost) {
+        if (!lost.isEmpty()) {
+            ledger.claim(List.of(sender));
+            if (!ledger.holds(sender) || !lost.stream().allMatch(this::isUnchanged)) {
+                return;
+            }
+            // Blocks that were read already may contain it again.
+            lost.forEach(transfer -> BlockEntry.reopen(ledger, transfer).ifPresent(ledger.unchecked()::add));
+            ledger.commit();
+        }
+        ledger.unchecked().removeSender(sender);
+    }
+
+    private boolean isUnchanged(Transfer seen) {
+        return store.find(seen.id())
+                .filter(stored -> stored.version() == seen.version())
+                .isPresent();
+    }
+}
