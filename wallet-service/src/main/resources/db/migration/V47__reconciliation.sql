@@ -31,9 +31,14 @@ CREATE TABLE divergence (
 -- The commits of a replica. A replica that remembers more of them knows that the database went back.
 ALTER TABLE replica ADD COLUMN commits BIGINT NOT NULL DEFAULT 0;
 
--- Events up to this number keep the webhook id that contains their time. NULL in an older backup, where it means all.
-ALTER TABLE event_counter ADD COLUMN last_timed BIGINT;
-UPDATE event_counter SET last_timed = last;
+-- NULL if a version wrote the event whose webhook ids contain the time. Such an event keeps that id.
+ALTER TABLE transfer_event ADD COLUMN untimed INTEGER;
+ALTER TABLE received_event ADD COLUMN untimed INTEGER;
+
+-- A reset frees idempotency keys, so webhook ids depend on the number of resets before a transfer was accepted.
+ALTER TABLE network ADD COLUMN resets INTEGER NOT NULL DEFAULT 0;
+-- Written at the next reset. NULL means the network's present number.
+ALTER TABLE transfer ADD COLUMN resets_before INTEGER;
 
 CREATE INDEX received_event_orphaned ON received_event (network, payment_id) WHERE state = 'orphaned';
 

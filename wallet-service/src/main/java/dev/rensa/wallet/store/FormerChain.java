@@ -25,6 +25,9 @@ final class FormerChain {
 
     /** Each with the network as its one parameter. */
     private static final List<String> LEAVE = List.of(
+            "UPDATE transfer SET resets_before = (SELECT resets FROM network WHERE hash = transfer.network)"
+                    + " WHERE network = ? AND resets_before IS NULL",
+            "UPDATE network SET resets = resets + 1 WHERE hash = ?",
             "UPDATE transfer SET chain = chain - 1 WHERE network = ?"
                     + " AND state IN ('final', 'failed', 'replaced', 'expired')",
             "UPDATE received_payment SET chain = chain - 1 WHERE network = ?",

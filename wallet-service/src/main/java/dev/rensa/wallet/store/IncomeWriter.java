@@ -150,7 +150,7 @@ final class IncomeWriter {
         long seq = JdbcTransferFeed.take(connection, entered.size());
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO received_event (seq, network, payment_id, version, at, state, height, position, block,"
-                        + " block_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")) {
+                        + " block_at, untimed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1)")) {
             for (ReceivedPayment payment : entered) {
                 insert.setLong(1, seq++);
                 insert.setString(2, network.toHex());
@@ -191,9 +191,9 @@ final class IncomeWriter {
         long first = JdbcTransferFeed.take(connection, count);
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT INTO received_event (seq, network, payment_id, version, at, state, height, position, block,"
-                        + " block_at) SELECT CAST(? AS BIGINT) + ROW_NUMBER() OVER (ORDER BY height, position, id),"
+                        + " block_at, untimed) SELECT CAST(? AS BIGINT) + ROW_NUMBER() OVER (ORDER BY height, position, id),"
                         + " network, id, version + 1, CAST(? AS BIGINT), '" + state.code()
-                        + "', height, position, block, block_at FROM received_payment WHERE " + condition)) {
+                        + "', height, position, block, block_at, 1 FROM received_payment WHERE " + condition)) {
             insert.setLong(1, first - 1);
             insert.setLong(2, income.atMillis());
             which.set(insert, 3);

@@ -2,6 +2,7 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.service.database.Query;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedState;
@@ -14,6 +15,7 @@ import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferNotice;
 import dev.rensa.wallet.transfer.TransferState;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -21,6 +23,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,14 +36,19 @@ import java.util.stream.Stream;
  */
 public final class JdbcTransferFeed implements TransferFeed {
 
-    /** Whether an event was written by a version whose webhook ids contain the time. */
-    private static final String IS_TIMED =
-            "seq <= (SELECT last_timed FROM event_counter WHERE event_counter.id = 1) AS is_timed";
+    private static final String SUBJECT_TAG = "rensa/event";
+
+    /** A subject is as long as a transfer's id. */
+    private static final int SUBJECT_BYTES = 16;
+
+    /** The version of a received payment that is final and was never undone. */
+    private static final int FIRST_FINAL_VERSION = 2;
 
     private static final String SELECT =
             "SELECT seq, transfer_id, transfer_event.version, at, transfer_event.state, actor, cause, network,"
                     + " wallet_id, account_index, sender, kind, " + TransferRows.ORDER_COLUMNS
-                    + ", COALESCE(idempotency_key, former_key) AS named, " + IS_TIMED
+                    + ", COALESCE(idempotency_key, former_key) AS named, untimed, mark, request_hash"
+                    + ", COALESCE(resets_before, (SELECT resets FROM network WHERE hash = transfer.network), 0) AS resets"
                     + ", (SELECT COUNT(*) FROM transfer_event AS earlier WHERE earlier.transfer_id = transfer_event.transfer_id"
                     + " AND earlier.version < transfer_event.version AND earlier.state = transfer_event.state) AS repeats"
                     + " FROM transfer_event JOIN transfer ON transfer.id = transfer_id";
@@ -49,10 +57,10 @@ public final class JdbcTransferFeed implements TransferFeed {
     private static final String SELECT_RECEIVED = "SELECT seq, at, received_event.network, "
             + ReceivedRows.PAYMENT_COLUMNS + ", received_event.height, received_event.position,"
             + " received_event.block, received_event.block_at, received_event.state, received_event.version,"
-            + " received_payment.chain, " + IS_TIMED
+            + " received_payment.chain, untimed"
             + ", (SELECT COUNT(*) FROM received_event AS earlier WHERE earlier.network = received_event.network"
             + " AND earlier.payment_id = received_event.payment_id AND earlier.state = 'orphaned'"
-            + " AND earlier.seq < received_event.seq) AS repeats"
+            + " AND earlier.seq < received_event.seq) AS undone"
             + " FROM received_event JOIN received_payment ON received_payment.network = received_event.network"
             + " AND received_payment.id = payment_id";
 
@@ -151,7 +159,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                 wanted,
                 limit,
                 row -> new ReceivedNotice(
-                        row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row), name(row, "id")));
+                        row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row), receivedName(row)));
     }
 
     /** Only a filter that names their types gets them, so that clients get no kind of event that they do not know. */
@@ -172,14 +180,43 @@ public final class JdbcTransferFeed implements TransferFeed {
     }
 
     /**
-     * The id of an event: its subject, the new state, and how often the subject was undone or in that state before. None
-     * of these depends on when the wallet noticed it.
+     * The id of an event: its subject, the new state, and how often the subject was in that state before. None of these
+     * depends on when the wallet noticed it. An event of a version whose ids contain the time keeps its id.
      */
-    private static String name(ResultSet row, String subject) throws SQLException {
-        return row.getString(subject) + "-"
-                + (row.getBoolean("is_timed")
-                        ? row.getInt("version") + "-" + row.getLong("at")
-                        : row.getString("state") + "-" + row.getLong("repeats"));
+    private static String name(ResultSet row, String id, String subject, long repeats) throws SQLException {
+        return row.getInt("untimed") == 0
+                ? id + "-" + row.getInt("version") + "-" + row.getLong("at")
+                : subject + "-" + row.getString("state") + "-" + repeats;
+    }
+
+    /**
+     * Earlier final events are derived from the version, because counting them would need an index of all events. Each
+     * undoing takes two steps, {@code orphaned} and {@code mined}. Every other step after the first one is a final one.
+     */
+    private static String receivedName(ResultSet row) throws SQLException {
+        long undone = row.getLong("undone");
+        long repeats = ReceivedState.ofCode(row.getString("state")) == ReceivedState.FINAL
+                ? row.getInt("version") - FIRST_FINAL_VERSION - 2 * undone
+                : undone;
+        return name(row, row.getString("id"), row.getString("id"), repeats);
+    }
+
+    /** The subject is the request, because a request that was forgotten and repeated has a new transfer id. */
+    private static String transferName(ResultSet row) throws SQLException {
+        String id = row.getString("transfer_id");
+        String mark = row.getString("mark");
+        String subject = id;
+        if (mark != null) {
+            String request = String.join(
+                    "\n",
+                    row.getString("network"),
+                    Long.toString(row.getLong("resets")),
+                    mark,
+                    row.getString("request_hash"));
+            byte[] hash = Sha256.taggedHash(SUBJECT_TAG, request.getBytes(StandardCharsets.UTF_8));
+            subject = HexFormat.of().formatHex(hash, 0, SUBJECT_BYTES);
+        }
+        return name(row, id, subject, row.getLong("repeats"));
     }
 
     private <T> List<T> query(String select, long above, long upTo, Wanted wanted, int limit, Query.Row<T> row) {
@@ -247,6 +284,6 @@ public final class JdbcTransferFeed implements TransferFeed {
                 row.getString("kind"),
                 TransferRows.readOrder(row),
                 row.getString("named"),
-                name(row, "transfer_id"));
+                transferName(row));
     }
 }

@@ -383,8 +383,8 @@ public final class JdbcTransferStore implements TransferStore {
         }
         long seq = JdbcTransferFeed.take(connection, transitions.size());
         try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO transfer_event (transfer_id, version, at, state, actor, cause, seq)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?)")) {
+                "INSERT INTO transfer_event (transfer_id, version, at, state, actor, cause, seq, untimed)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?, 1)")) {
             for (Transition transition : transitions) {
                 Transfer after = transition.after();
                 insert.setString(1, after.id().value());

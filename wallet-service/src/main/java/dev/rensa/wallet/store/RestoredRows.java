@@ -26,15 +26,14 @@ final class RestoredRows {
             update.executeUpdate();
         }
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO transfer_event"
-                + " (transfer_id, version, at, state, actor, cause, seq)"
+                + " (transfer_id, version, at, state, actor, cause, seq, untimed)"
                 + " SELECT id, version, updated_at, state, 'wallet',"
                 + " CASE WHEN state = 'requested' THEN '" + HELD + "' ELSE '" + OPEN + "' END,"
-                + " (SELECT last FROM event_counter WHERE id = 1) + ROW_NUMBER() OVER (ORDER BY id) FROM transfer"
+                + " (SELECT last FROM event_counter WHERE id = 1) + ROW_NUMBER() OVER (ORDER BY id), 1 FROM transfer"
                 + " WHERE state IN ('requested', 'signed', 'submitted', 'mined')")) {
             insert.executeUpdate();
         }
         try (PreparedStatement update = connection.prepareStatement("UPDATE event_counter SET epoch = ?,"
-                + " last_timed = COALESCE(last_timed, last),"
                 + " last = (SELECT MAX(seq) FROM (SELECT seq FROM transfer_event"
                 + " UNION ALL SELECT last FROM event_counter) AS numbers) WHERE id = 1")) {
             update.setLong(1, nowMillis);

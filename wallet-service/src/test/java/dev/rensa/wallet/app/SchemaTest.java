@@ -59,7 +59,7 @@ class SchemaTest {
                         Map.entry("V44__webhook_types.sql", -1303415878),
                         Map.entry("V45__former_chain.sql", -2101570768),
                         Map.entry("V46__requested_transfers.sql", 865126442),
-                        Map.entry("V47__reconciliation.sql", 1423720676));
+                        Map.entry("V47__reconciliation.sql", -922059857));
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Rows {
 
     /** Columns that say that a wallet was restored. */
-    private static final Set<String> NOTES = Set.of("epoch", "last_timed", "restored");
+    private static final Set<String> NOTES = Set.of("epoch", "restored");
 
     private Rows() {}
 

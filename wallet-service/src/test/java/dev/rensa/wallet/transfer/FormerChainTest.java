@@ -54,6 +54,25 @@ class FormerChainTest {
     }
 
     @Test
+    void shouldGiveNewEventIdsToARequestWhoseKeyAResetHasFreed() {
+        Transfer former = bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer();
+        bench.runUntil(() -> bench.isIn(former, TransferState.FINAL));
+        String announced = bench.events(NoticeType.TRANSFER_FINAL).getFirst().name();
+        chain.reset();
+        chain.mine(2);
+        bench.lookUntil(() -> bench.current(former).isOfFormerChain());
+
+        Transfer again = bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer();
+        bench.runUntil(() -> bench.isIn(again, TransferState.FINAL));
+
+        assertThat(bench.events(NoticeType.TRANSFER_FINAL))
+                .extracting(Notice::name)
+                .hasSize(2)
+                .startsWith(announced)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void shouldPayAgainWhatWasPaidUnderTheSameKeyOnTheFormerChain() {
         Transfer former = bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer();
         bench.runUntil(() -> bench.isIn(former, TransferState.FINAL));

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The wallet's volume is put back from a snapshot, and the chain has payments that the database has forgotten. */
 class OlderDatabaseTest {
@@ -113,6 +115,93 @@ class OlderDatabaseTest {
         assertThat(chain.balance(RECIPIENT)).isEqualTo(10);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SUBMITTED", "MINED"})
+    void shouldNotTakeAForgottenTransactionForThatOfAnExpiredTransfer(TransferState state) {
+        Order brief = Order.of(RECIPIENT, Amount.ofMon(1)).withValidUntil(chain.height() + 1);
+        Transfer expiring = bench.pay(payer, brief, "expiring").join().transfer();
+        bench.lookUntil(() -> bench.isIn(expiring, TransferState.SUBMITTED));
+        if (state == TransferState.MINED) {
+            chain.mine();
+            bench.round();
+        }
+        TestDatabase snapshot = snapshot();
+        chain.goBackTo(0);
+        chain.mine(6);
+        bench.lookUntil(() -> bench.isIn(expiring, TransferState.EXPIRED));
+        Transfer forgotten = bench.pay(payer, FIVE, "forgotten").join().transfer();
+        bench.lookUntil(() -> bench.isIn(forgotten, TransferState.SUBMITTED));
+        if (state == TransferState.MINED) {
+            chain.mine();
+        }
+
+        putBack(snapshot);
+
+        requireRepeatedAndPaidOnce();
+    }
+
+    @Test
+    void shouldNotTakeAForgottenTransactionForThatOfACancelledTransfer() {
+        Transfer cancelled = bench.pay(payer, Order.of(payer.key(), Amount.ofMon(1)), "cancelled")
+                .join()
+                .transfer();
+        bench.lookUntil(() -> bench.isIn(cancelled, TransferState.SUBMITTED));
+        chain.loseMempool();
+        database.execute("UPDATE transfer SET state = 'reserved', transaction_id = NULL, raw = NULL");
+        TestDatabase snapshot = snapshot();
+        putBack(database);
+        database.execute("UPDATE transfer SET state = 'failed'");
+        bench.pay(payer, FIVE, "forgotten").join();
+        bench.lookUntil(() -> chain.mempoolSize() == 1);
+
+        putBack(snapshot);
+
+        requireRepeatedAndPaidOnce();
+    }
+
+    @Test
+    void shouldNotHoldRequestsAfterARestartWithPendingTransfers() {
+        Transfer pending = bench.pay(payer, FIVE, "pending").join().transfer();
+        bench.lookUntil(() -> bench.isIn(pending, TransferState.SUBMITTED));
+
+        putBack(snapshot());
+        Transfer next = bench.pay(payer, FIVE, "next").join().transfer();
+
+        assertThat(bench.current(next).nonce()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldAnnounceAFinalPaymentUnderTheSameIdIfAReorganisationIsForgotten() {
+        bench.wallets().watch("shop", List.of(RECIPIENT));
+        TestDatabase snapshot = snapshot();
+        bench.pay(payer, FIVE, "k").join();
+        bench.lookUntil(() -> chain.mempoolSize() == 1);
+        chain.mine();
+        bench.round();
+        chain.reorganise(1);
+        bench.runUntil(() -> !names(NoticeType.RECEIVED_FINAL).isEmpty());
+        assertThat(names(NoticeType.RECEIVED_ORPHANED)).hasSize(1);
+        List<String> announced = names(NoticeType.RECEIVED_FINAL);
+
+        putBack(snapshot);
+        bench.lookUntil(() -> !names(NoticeType.RECEIVED_FINAL).isEmpty());
+
+        assertThat(names(NoticeType.RECEIVED_FINAL)).isEqualTo(announced);
+    }
+
+    @Test
+    void shouldAnnounceARepeatedRequestUnderTheSameIdAndAnotherOneWithItsKeyUnderANewId() {
+        TestDatabase snapshot = snapshot();
+        TestDatabase second = database.copyTo(directory.resolve("second"));
+        String announced = payUntilFinal(FIVE);
+
+        putBack(snapshot);
+        assertThat(payUntilFinal(FIVE)).isEqualTo(announced);
+
+        putBack(second);
+        assertThat(payUntilFinal(Order.of(RECIPIENT, Amount.ofMon(6)))).isNotEqualTo(announced);
+    }
+
     @Test
     void shouldFindAForgottenTransactionThatWaitsBehindAGap() {
         TestDatabase snapshot = snapshot();
@@ -181,11 +270,12 @@ class OlderDatabaseTest {
     @Test
     void shouldKeepTheWebhookIdsOfEventsThatTheReleasedVersionWrote() {
         Transfer transfer = bench.pay(payer, FIVE, "k").join().transfer();
-        database.execute("UPDATE event_counter SET last_timed = 1");
+        // In a rolling upgrade the released version writes between the events of this one.
+        database.execute("UPDATE transfer_event SET untimed = NULL WHERE version = 1");
+        long at = bench.store().history(transfer.id()).get(1).atMillis();
 
-        assertThat(bench.events())
-                .extracting(Notice::name)
-                .startsWith(transfer.id() + "-0-" + transfer.createdAtMillis(), transfer.id() + "-reserved-0");
+        assertThat(names().getFirst()).endsWith("-requested-0");
+        assertThat(names().get(1)).isEqualTo(transfer.id() + "-1-" + at);
     }
 
     /** Transactions that were signed with these marks must stay recognisable. */
@@ -200,6 +290,24 @@ class OlderDatabaseTest {
                         "6a03821be28fcc570241a72017877eabe9715fb83a1c22c72333225eb339d3a0",
                         "c8a48170a6ae2722d16fbb25488d90c343132a76c631ca8e9b3bc4267502fb84",
                         "00bbe46bde15c8ab3f1d0e77c8abe10f9efeb9b7c53e1c364f40e9c4d8a0d3a7");
+    }
+
+    private void requireRepeatedAndPaidOnce() {
+        Transfer repeated = bench.pay(payer, FIVE, "forgotten").join().transfer();
+        bench.runUntil(() -> bench.isIn(repeated, TransferState.FINAL));
+
+        assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
+    }
+
+    /** Returns the id of the event. */
+    private String payUntilFinal(Order order) {
+        Transfer transfer = bench.pay(payer, order, "k").join().transfer();
+        bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
+        return names(NoticeType.TRANSFER_FINAL).getFirst();
+    }
+
+    private List<String> names(NoticeType... types) {
+        return bench.events(types).stream().map(Notice::name).toList();
     }
 
     private CompletableFuture<Acceptance> approve() {
