@@ -144,9 +144,8 @@ final class ChainFollower {
             return false;
         }
         if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
-            // Its next block will show whether it lags. A chain that ends below all kept blocks cannot show that.
-            boolean mayShow = followed.containsKey(status.height() + 1);
-            if (!resetDetector.hasGoneBack(allNodesAnswer || !mayShow)) {
+            boolean mayLag = isOnlyShorter(fork, status) && !forks.lacksPayment(fork, status.height());
+            if (!resetDetector.hasGoneBack(allNodesAnswer, mayLag, status.height())) {
                 return !sharesNothing;
             }
             recorded.commit(fork, List.of(), List.of(), recorded.bestWork());

@@ -23,6 +23,9 @@ final class ChainResetDetector {
     /** Consecutive rounds that saw a shorter chain. */
     private int shorterRounds;
 
+    /** The height of the shorter chain in the last round. */
+    private long shorterHeight = Long.MAX_VALUE;
+
     /**
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
      * wiped node must not end payments that other nodes still have.
@@ -44,10 +47,14 @@ final class ChainResetDetector {
 
     /**
      * Checks whether a chain went back that ends below the followed one. A node that is down may have the missing blocks,
-     * so every node must answer for several rounds.
+     * so every node must answer for several rounds. A node that advances may be catching up, so the count starts again.
+     *
+     * @param mayLag whether the node's chain contradicts no block that the wallet knows
      */
-    boolean hasGoneBack(boolean allNodesAnswer) {
-        shorterRounds = allNodesAnswer ? shorterRounds + 1 : 0;
+    boolean hasGoneBack(boolean allNodesAnswer, boolean mayLag, long height) {
+        boolean catchesUp = mayLag && height > shorterHeight;
+        shorterHeight = height;
+        shorterRounds = allNodesAnswer && !catchesUp ? shorterRounds + 1 : 0;
         return shorterRounds >= ROUNDS;
     }
 
@@ -60,6 +67,7 @@ final class ChainResetDetector {
     void forget() {
         rounds = 0;
         shorterRounds = 0;
+        shorterHeight = Long.MAX_VALUE;
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */

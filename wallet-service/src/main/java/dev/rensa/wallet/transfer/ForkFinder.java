@@ -31,6 +31,13 @@ final class ForkFinder {
         return next == null || fork.height() == 0 ? fork : amongPayments(chain, fork, Math.min(tipHeight, next - 1));
     }
 
+    /** Whether a chain that was found to fork there has another block at the height of a payment. */
+    boolean lacksPayment(FollowedBlock fork, long tipHeight) {
+        return store.paymentBlockUpTo(network, tipHeight)
+                .filter(paid -> paid.height() > fork.height())
+                .isPresent();
+    }
+
     /**
      * The wallet keeps only the latest followed blocks, and a restored chain may end below them. Payments name older
      * blocks. A binary search among those finds the last payment that the chain still has.

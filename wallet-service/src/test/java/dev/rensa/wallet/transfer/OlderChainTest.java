@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -29,6 +30,7 @@ class OlderChainTest {
     private Transfer kept;
     private Transfer lost;
     private long backupHeight;
+    private List<Block> whole;
 
     @BeforeEach
     void payBeforeAndAfterTheBackup() {
@@ -42,6 +44,7 @@ class OlderChainTest {
         backupHeight = chain.height();
         lost = pay(10);
         bench.runUntil(() -> bench.isIn(lost, TransferState.FINAL));
+        whole = chain.blocks();
         chain.goBackTo(backupHeight);
     }
 
@@ -69,9 +72,7 @@ class OlderChainTest {
     void shouldUndoLostPaymentsWithoutANewBlockOnceAllNodesAgree() {
         other.setDown(true);
         pay(100);
-        for (int round = 0; round < 35; round++) {
-            bench.round();
-        }
+        rounds(35);
         assertThat(bench.current(lost).state()).isEqualTo(TransferState.FINAL);
         assertThat(bench.engine().tracker().reconciliation().missingBlocks()).isPositive();
 
@@ -85,8 +86,7 @@ class OlderChainTest {
 
     @Test
     void shouldUndoOnlyLostPaymentsIfTheChainWentBackBelowAllKeptBlocks() {
-        database.execute(
-                "DELETE FROM followed_block WHERE height > 1 AND height < (SELECT MAX(height) FROM followed_block)");
+        keepOnlyTheTip();
         chain.mine(10);
         restart();
 
@@ -97,6 +97,44 @@ class OlderChainTest {
                 .noneMatch(event -> event.cause().startsWith("undone"));
         assertThat(bench.events(NoticeType.RECEIVED_ORPHANED)).hasSize(1);
         assertThat(bench.events(NoticeType.CHAIN_BEHIND)).hasSize(1);
+    }
+
+    @Test
+    void shouldUndoNothingWhileANodeIsDownAndTheOtherIsBelowAllKeptBlocks() {
+        keepOnlyTheTip();
+        restart();
+        other.setDown(true);
+
+        rounds(35);
+
+        assertThat(bench.current(lost).state()).isEqualTo(TransferState.FINAL);
+    }
+
+    @Test
+    void shouldUndoNothingWhileALaggingNodeAdvances() {
+        rounds(20);
+        chain.recall(whole.subList(0, (int) backupHeight + 2));
+        rounds(20);
+
+        assertThat(bench.engine().tracker().reconciliation().missingBlocks()).isPositive();
+        assertThat(bench.events(NoticeType.CHAIN_BEHIND)).isEmpty();
+    }
+
+    @Test
+    void shouldUndoPaymentsThatAGrowingChainContradictsBelowAllKeptBlocks() {
+        chain.recall(whole);
+        chain.mine(100);
+        bench.round();
+        chain.goBackTo(backupHeight);
+        keepOnlyTheTip();
+        restart();
+
+        for (int round = 0; round < 60; round++) {
+            chain.mine();
+            bench.round();
+        }
+
+        assertThat(bench.events(NoticeType.RECEIVED_ORPHANED)).hasSize(1);
     }
 
     /** The released version gave the nonce of a lost transfer to the next one. */
@@ -111,6 +149,17 @@ class OlderChainTest {
 
         assertThat(bench.current(lost).state()).isEqualTo(TransferState.REPLACED);
         assertThat(chain.balance(SHOP)).isEqualTo(101);
+    }
+
+    private void keepOnlyTheTip() {
+        database.execute(
+                "DELETE FROM followed_block WHERE height > 1 AND height < (SELECT MAX(height) FROM followed_block)");
+    }
+
+    private void rounds(int count) {
+        for (int round = 0; round < count; round++) {
+            bench.round();
+        }
     }
 
     private void restart() {
