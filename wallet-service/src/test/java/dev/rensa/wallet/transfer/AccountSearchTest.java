@@ -31,7 +31,9 @@ class AccountSearchTest {
     void shouldBringBackAnAccountBehindManyUnusedOnesOnceANodeAnswers() {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node));
                 Mnemonic words = Mnemonic.ofEntropy(new byte[32]);
+                PrivateKey early = AccountPath.derive(words.toSeed(""), 3);
                 PrivateKey late = AccountPath.derive(words.toSeed(""), 30)) {
+            chain.fund(early.publicKey(), 50);
             chain.fund(late.publicKey(), 50);
             ReceivedStore store = new JdbcReceivedStore(bench.database());
             WalletId wallet = bench.wallets().importMnemonic("again", words).id();
