@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** SIGTERM to a wallet or an explorer that is connecting to the address of a pod that no longer exists. */
 class StopWithoutNodeIT {
 
-    /** A service that waited for a blocked thread would stay this long, far beyond the bound. */
-    private static final String LONG_WAIT = "600s";
+    /** Quarkus by itself waits 10 s for a blocked thread, and says so each second. A busy machine adds no such line. */
+    private static final int QUARKUS_WAITS = 9;
 
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final int TERMINATED = 143;
@@ -65,11 +66,9 @@ class StopWithoutNodeIT {
                             prefix + ".data-dir",
                             directory.resolve("data").toString(),
                             prefix + ".connect-timeout",
-                            LONG_WAIT,
-                            "quarkus.thread-pool.shutdown-interrupt",
-                            LONG_WAIT,
-                            "quarkus.thread-pool.shutdown-timeout",
-                            LONG_WAIT,
+                            "600s",
+                            "quarkus.thread-pool.shutdown-check-interval",
+                            "1s",
                             prefix + ".nodes",
                             "http://127.0.0.1:%d,http://127.0.0.1:%d"
                                     .formatted(gone.getLocalPort(), silent.getLocalPort())));
@@ -78,6 +77,9 @@ class StopWithoutNodeIT {
                 process.awaitLive(ports.getLast(), BOUND);
 
                 assertThat(process.terminate(BOUND)).isEqualTo(TERMINATED);
+                assertThat(Files.readAllLines(process.log()))
+                        .filteredOn(line -> line.contains("Awaiting thread pool shutdown"))
+                        .hasSizeLessThan(QUARKUS_WAITS);
             } finally {
                 process.kill();
             }
