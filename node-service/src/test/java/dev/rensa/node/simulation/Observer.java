@@ -50,7 +50,10 @@ final class Observer {
     }
 
     void started(SimulatedNode node) {
-        checkWork(node);
+        // A crash can lose the state root of a checkpoint. The head then stays there until the root is computed again.
+        if (!node.chain().waitsForStateRoot()) {
+            checkWork(node);
+        }
         checkSupply(node);
     }
 
