@@ -328,6 +328,8 @@
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log.manager}</java.util.logging.manager>
                             <rensa.root>${maven.multiModuleProjectDirectory}</rensa.root>
+                            <!-- The default is one folder in /tmp, which may belong to another user. -->
+                            <quarkus.http.body.uploads-directory>${project.build.directory}/uploads</quarkus.http.body.uploads-directory>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
