@@ -11,6 +11,8 @@ class HouseRulesTest extends PackageRules {
         super(
                 "dev.rensa.service",
                 Map.of(
+                        "http",
+                        Set.of(),
                         "origin",
                         Set.of(),
                         "description",

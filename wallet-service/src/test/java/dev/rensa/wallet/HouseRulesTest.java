@@ -9,6 +9,7 @@ class HouseRulesTest extends PackageRules {
 
     /** Each package and those that it may import. */
     private static final Map<String, Set<String>> PACKAGES = Map.ofEntries(
+            Map.entry("problem", Set.of()),
             Map.entry("key", Set.of()),
             Map.entry("access", Set.of()),
             Map.entry("policy", Set.of()),
@@ -21,7 +22,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("store", Set.of("access", "key", "policy", "received", "transfer", "webhook", "backup")),
             Map.entry(
                     "api",
-                    Set.of("access", "key", "policy", "sheet", "node", "received", "transfer", "webhook", "backup")),
+                    Set.of("problem", "access", "key", "policy", "sheet", "node", "received", "transfer", "webhook", "backup")),
             Map.entry("web", Set.of("api")),
             Map.entry(
                     "app",

@@ -12,6 +12,7 @@ import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +71,8 @@ public class AccountReader {
 
     private static long place(String after) {
         if (!PLACE.matcher(after).matches()) {
-            throw ProblemException.badRequest(
-                    "invalid-height",
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_HEIGHT,
                     "after must be the `next` value of the previous page, which is a whole number, not "
                             + Inputs.quote(after) + ".");
         }

@@ -11,6 +11,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.merkle.MerkleProof;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,8 +35,8 @@ class ChainBytes {
         return queries.block(hash)
                 .map(this::whole)
                 .or(() -> nodes.block(hash))
-                .orElseThrow(() -> ProblemException.notFound(
-                        "unknown-block", "Neither the index nor a node that was asked has a block " + hash + "."));
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.UNKNOWN_BLOCK, "Neither the index nor a node that was asked has a block " + hash + "."));
     }
 
     /** The header's 160 bytes in hexadecimal. */
@@ -100,8 +101,8 @@ class ChainBytes {
     private IndexedTransaction mined(String idText) {
         TransactionId id = Inputs.transactionId(idText);
         Optional<IndexedTransaction> found = queries.transaction(id);
-        return found.orElseThrow(() -> ProblemException.notFound(
-                "not-mined",
+        return found.orElseThrow(() -> new ProblemException(
+                ExplorerProblem.NOT_MINED,
                 "No block of the canonical chain holds a transaction " + id + "; it may still be pending."));
     }
 }

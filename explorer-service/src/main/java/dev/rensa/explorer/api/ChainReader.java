@@ -15,6 +15,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +68,8 @@ public class ChainReader {
     /** Rejects the request if the network has no validators. */
     void requireQuorum() {
         if (cursor().genesis().quorum().isEmpty()) {
-            throw ProblemException.notFound(
-                    "no-validators", "This network has no validators: its blocks are mined, and none is ever final.");
+            throw new ProblemException(
+                    ExplorerProblem.NO_VALIDATORS, "This network has no validators: its blocks are mined, and none is ever final.");
         }
     }
 
@@ -199,8 +200,8 @@ public class ChainReader {
     private IndexedTransaction lastOf(PublicKey key, TransactionId id) {
         return queries.transaction(id)
                 .filter(transaction -> transaction.concerns(key))
-                .orElseThrow(() -> ProblemException.notFound(
-                        "unknown-transaction",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.UNKNOWN_TRANSACTION,
                         "Transaction " + id
                                 + ", the page cursor, is not in this account's history; a reorganisation may have undone "
                                 + "it. Begin at the first page."));
@@ -215,8 +216,8 @@ public class ChainReader {
     /** The index's cursor; a problem while there is none. */
     IndexCursor cursor() {
         return queries.cursor()
-                .orElseThrow(() -> ProblemException.unavailable(
-                        "no-chain-yet",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_CHAIN_YET,
                         "There is no chain to show yet: " + indexer.progress().detail() + "."));
     }
 
@@ -227,14 +228,14 @@ public class ChainReader {
 
     private Block strayBlock(BlockHash hash) {
         return nodes.block(hash)
-                .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers", "No reachable node provides block " + hash + " at the moment."));
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS, "No reachable node provides block " + hash + " at the moment."));
     }
 
     private static void requireWithin(int start, int count) {
         if (start > 0 && start >= count) {
-            throw ProblemException.notFound(
-                    "position-beyond-block",
+            throw new ProblemException(
+                    ExplorerProblem.POSITION_BEYOND_BLOCK,
                     "The block has " + count + " transactions; a page cannot begin at position " + start + ".");
         }
     }
@@ -246,16 +247,16 @@ public class ChainReader {
     }
 
     private static ProblemException aboveTip(long height, IndexCursor cursor) {
-        return ProblemException.notFound(
-                "unknown-block",
+        return new ProblemException(
+                ExplorerProblem.UNKNOWN_BLOCK,
                 "There is no block at height " + height + " yet: the indexed chain ends at " + cursor.height() + ".");
     }
 
     /** An index that lacks blocks does not know what they hold. */
     private ProblemException unknownTransaction(TransactionId id) {
         IndexProgress progress = indexer.progress();
-        return ProblemException.notFound(
-                "unknown-transaction",
+        return new ProblemException(
+                ExplorerProblem.UNKNOWN_TRANSACTION,
                 progress.lag() == 0
                         ? "No transaction " + id
                                 + " is on the chain or in a mempool. It may have expired, been replaced,"
@@ -266,6 +267,6 @@ public class ChainReader {
     }
 
     private static ProblemException unknownBlock(BlockHash hash) {
-        return ProblemException.notFound("unknown-block", "No monitored node has block " + hash + ".");
+        return new ProblemException(ExplorerProblem.UNKNOWN_BLOCK, "No monitored node has block " + hash + ".");
     }
 }

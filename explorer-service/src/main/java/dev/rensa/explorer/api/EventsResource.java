@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.service.http.ProblemException;
 import io.smallrye.mutiny.Multi;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -83,8 +84,8 @@ public class EventsResource {
         Set<String> wanted =
                 Arrays.stream(types.split(",", -1)).map(String::strip).collect(Collectors.toSet());
         if (!TYPES.containsAll(wanted)) {
-            throw ProblemException.badRequest(
-                    "invalid-types",
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_TYPES,
                     "types must contain only these event names: block, head, tip, reorganisation, agreement, "
                             + "node, arrival, transaction.");
         }

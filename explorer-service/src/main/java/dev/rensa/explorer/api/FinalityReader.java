@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,8 +42,8 @@ public class FinalityReader {
     /** Returns how a block became final. Throws a problem on mined networks, for block 0, and if no node reports it. */
     public FinalityInfo finality(String hashText) {
         return find(chain.block(hashText))
-                .orElseThrow(() -> ProblemException.notFound(
-                        "unknown-finality",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.UNKNOWN_FINALITY,
                         "No reachable node reports how block " + hashText
                                 + " became final. Nobody voted for block 0."));
     }
@@ -121,8 +122,8 @@ public class FinalityReader {
         TransactionId id = Inputs.transactionId(idText);
         chain.requireQuorum();
         return nodes.receipt(id)
-                .orElseThrow(() -> ProblemException.notFound(
-                        "no-receipt",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_RECEIPT,
                         "No reachable node has a receipt for transaction " + id
                                 + ": it is not final yet, or the proof has not arrived. Ask again."));
     }

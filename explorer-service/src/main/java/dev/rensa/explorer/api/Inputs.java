@@ -5,6 +5,7 @@ import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.http.ProblemException;
 import java.util.regex.Pattern;
 
 /** Parses client input. Errors state the expected format. */
@@ -30,16 +31,16 @@ final class Inputs {
 
     static long height(String text) {
         if (!HEIGHT.matcher(text).matches()) {
-            throw ProblemException.badRequest(
-                    "invalid-height", quote(text) + " is not a height: expected a whole number, 0 or more.");
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_HEIGHT, quote(text) + " is not a height: expected a whole number, 0 or more.");
         }
         return Long.parseLong(text);
     }
 
     static int position(String text) {
         if (text.length() > 9 || !HEIGHT.matcher(text).matches()) {
-            throw ProblemException.badRequest(
-                    "invalid-position",
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_POSITION,
                     quote(text) + " is not a position in a block: expected a whole number, 0 or more.");
         }
         return Integer.parseInt(text);
@@ -47,8 +48,8 @@ final class Inputs {
 
     static int inRange(String name, int value, int least, int most) {
         if (value < least || value > most) {
-            throw ProblemException.badRequest(
-                    "out-of-range", name + " must be from " + least + " to " + most + ", not " + value + ".");
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE, name + " must be from " + least + " to " + most + ", not " + value + ".");
         }
         return value;
     }
@@ -62,8 +63,8 @@ final class Inputs {
     static long whole(String name, String text, long least, long most) {
         long value = WHOLE.matcher(text).matches() ? Long.parseLong(text) : Long.MIN_VALUE;
         if (value < least || value > most) {
-            throw ProblemException.badRequest(
-                    "out-of-range",
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE,
                     name + " must be a whole number from " + least + " to " + most + ", not " + quote(text) + ".");
         }
         return value;
@@ -73,8 +74,8 @@ final class Inputs {
     static double share(String name, String text) {
         double value = SHARE.matcher(text).matches() ? Double.parseDouble(text) : -1;
         if (value < 0 || value > 1) {
-            throw ProblemException.badRequest(
-                    "out-of-range", name + " must be a number from 0 to 1, not " + quote(text) + ".");
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE, name + " must be a number from 0 to 1, not " + quote(text) + ".");
         }
         return value;
     }
@@ -91,15 +92,15 @@ final class Inputs {
         try {
             return Address.parse(text, addressPrefix).key();
         } catch (InvalidAddressException e) {
-            throw ProblemException.badRequest(
-                    "invalid-address", quote(text) + " is not an address: " + e.getMessage() + ".");
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_ADDRESS, quote(text) + " is not an address: " + e.getMessage() + ".");
         }
     }
 
     private static String hash(String text, String what) {
         if (!HASH.matcher(text).matches()) {
-            throw ProblemException.badRequest(
-                    "invalid-hash",
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_HASH,
                     quote(text) + " is not a " + what + ": expected 64 hexadecimal digits, got " + text.length()
                             + " characters.");
         }

@@ -7,6 +7,7 @@ import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -166,7 +167,7 @@ public class LabReader {
     /** The reachable nodes with these keys, each once. */
     List<NodeView> named(String field, @Nullable List<String> keys) {
         if (keys == null || keys.isEmpty()) {
-            throw ProblemException.badRequest("no-nodes", field + " names no node: it must be a list of node keys.");
+            throw new ProblemException(ExplorerProblem.NO_NODES, field + " names no node: it must be a list of node keys.");
         }
         Map<String, NodeView> known =
                 orders.nodes().stream().collect(Collectors.toMap(NodeView::identity, Function.identity()));
@@ -174,8 +175,8 @@ public class LabReader {
         for (String key : new HashSet<>(keys)) {
             NodeView node = key == null ? null : known.get(key);
             if (node == null) {
-                throw ProblemException.badRequest(
-                        "unknown-node",
+                throw new ProblemException(
+                        ExplorerProblem.UNKNOWN_NODE,
                         field + " names a node that cannot be reached at present; /api/nodes lists all node keys.");
             }
             named.add(node);
@@ -192,7 +193,7 @@ public class LabReader {
     static void requireApart(List<NodeView> left, List<NodeView> right) {
         Set<String> keys = left.stream().map(NodeView::identity).collect(Collectors.toSet());
         if (right.stream().anyMatch(node -> keys.contains(node.identity()))) {
-            throw ProblemException.badRequest("not-apart", "A node is in both groups.");
+            throw new ProblemException(ExplorerProblem.NOT_APART, "A node is in both groups.");
         }
     }
 
@@ -204,7 +205,7 @@ public class LabReader {
     }
 
     static ProblemException noLab(String what) {
-        return ProblemException.conflict("lab-off", what + ": start nodes with rensa.lab.enabled=true.");
+        return new ProblemException(ExplorerProblem.LAB_OFF, what + ": start nodes with rensa.lab.enabled=true.");
     }
 
     /** Reachable nodes in neither group. */

@@ -14,6 +14,7 @@ import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.protocol.api.MineRequest;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.service.http.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -83,8 +84,8 @@ public class LabResource {
             return reader.oddsOf(reader.named("attackers", Arrays.asList(attackers.split(",", -1))));
         }
         if (given == null) {
-            throw ProblemException.badRequest(
-                    "out-of-range", "Set share to a number from 0 to 1, or list nodes in attackers.");
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE, "Set share to a number from 0 to 1, or list nodes in attackers.");
         }
         return OddsInfo.of(new HashShare(given, "given"));
     }
@@ -170,7 +171,7 @@ public class LabResource {
             case "start" -> LabNode::startMining;
             case "stop" -> node -> node.stopMining(Optional.ofNullable(mining.forSeconds()));
             case "mine" -> node -> node.mine(new MineRequest(null, blocks));
-            default -> throw ProblemException.badRequest("invalid-action", "action must be `start`, `stop` or `mine`.");
+            default -> throw new ProblemException(ExplorerProblem.INVALID_ACTION, "action must be `start`, `stop` or `mine`.");
         };
         return done(orders.giveAll(nodes, order), List.of());
     }
@@ -183,8 +184,8 @@ public class LabResource {
         BehaviourOrder order = required(wish);
         NodeView node = reader.named("node", order.node());
         ValidatorBehaviour behaviour = ValidatorBehaviour.of(order.behaviour())
-                .orElseThrow(() -> ProblemException.badRequest(
-                        "invalid-behaviour", "behaviour must be `honest`, `silent` or `two-faced`."));
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.INVALID_BEHAVIOUR, "behaviour must be `honest`, `silent` or `two-faced`."));
         if (!LabOrders.hasLab(node)) {
             throw LabReader.noLab("This node has no lab");
         }
@@ -193,8 +194,8 @@ public class LabResource {
 
     private static void requireTime(@Nullable Long seconds) {
         if (seconds != null && (seconds < 1 || seconds > MAX_SECONDS)) {
-            throw ProblemException.badRequest(
-                    "out-of-range", "forSeconds must be from 1 to " + MAX_SECONDS + ", not " + seconds + ".");
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE, "forSeconds must be from 1 to " + MAX_SECONDS + ", not " + seconds + ".");
         }
     }
 
@@ -211,7 +212,7 @@ public class LabResource {
 
     static <T> T required(@Nullable T body) {
         if (body == null) {
-            throw ProblemException.badRequest("no-body", "The body is missing; /q/openapi describes it.");
+            throw new ProblemException(ExplorerProblem.NO_BODY, "The body is missing; /q/openapi describes it.");
         }
         return body;
     }

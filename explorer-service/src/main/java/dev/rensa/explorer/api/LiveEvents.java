@@ -2,6 +2,7 @@ package dev.rensa.explorer.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.service.http.ProblemException;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
 import io.smallrye.mutiny.subscription.MultiEmitter;
@@ -124,8 +125,8 @@ public final class LiveEvents {
     Multi<Event> listen(Set<String> types, @Nullable String lastId) {
         synchronized (this) {
             if (clients.size() >= MAX_CLIENTS) {
-                throw ProblemException.unavailable(
-                        "too-many-clients",
+                throw new ProblemException(
+                        ExplorerProblem.TOO_MANY_CLIENTS,
                         "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later.");
             }
         }

@@ -15,6 +15,7 @@ import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
@@ -118,8 +119,8 @@ public class NetworkReader {
     public MempoolInfo mempool() {
         NodeQueries.Answer<MempoolPage> answer = questions
                 .mempool()
-                .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS,
                         "The mempool is read from a node, and no node can be reached; /api/nodes says why."));
         MempoolPage page = answer.value();
         StatusView status = answer.node().report().orElseThrow().status();

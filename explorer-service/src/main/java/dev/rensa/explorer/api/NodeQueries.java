@@ -14,6 +14,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeTroubleException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -133,7 +134,7 @@ public class NodeQueries {
             try {
                 return client.get().submit(transaction);
             } catch (NodeRefusalException e) {
-                throw ProblemException.of(e.problem());
+                throw new ProblemException(e.problem());
             } catch (NodeTroubleException e) {
                 // The same bytes may be given to another node: a transaction is mined only once.
             }
@@ -142,8 +143,8 @@ public class NodeQueries {
     }
 
     private static ProblemException nobody() {
-        return ProblemException.unavailable(
-                "no-node-answers", "This call needs a node, and no node can be reached; /api/nodes says why.");
+        return new ProblemException(
+                ExplorerProblem.NO_NODE_ANSWERS, "This call needs a node, and no node can be reached; /api/nodes says why.");
     }
 
     private <T> Optional<Answer<T>> firstAnswer(Question<T> question) {

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +58,13 @@ public final class QueryRules {
     private static Optional<ProblemException> problem(Map.Entry<String, List<String>> parameter) {
         String name = parameter.getKey();
         if (parameter.getValue().size() > 1) {
-            return Optional.of(ProblemException.badRequest(
-                    "repeated-parameter", name + " is given more than once: give it once."));
+            return Optional.of(new ProblemException(
+                    ExplorerProblem.REPEATED_PARAMETER, name + " is given more than once: give it once."));
         }
         // The search has its own error message.
         return parameter.getValue().getFirst().isEmpty() && !name.equals("q")
-                ? Optional.of(ProblemException.badRequest(
-                        "empty-parameter", name + " is empty: give it a value, or leave it out."))
+                ? Optional.of(new ProblemException(
+                        ExplorerProblem.EMPTY_PARAMETER, name + " is empty: give it a value, or leave it out."))
                 : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.ReorganisationStore;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -35,8 +36,8 @@ public class ReorganisationReader {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest(
-                        "invalid-cursor", "after must be the `next` value of the previous page.");
+                throw new ProblemException(
+                        ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             node = cursor.group(2);

@@ -8,6 +8,7 @@ import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -89,8 +90,8 @@ public class ReplayResource {
         long end = to == null ? System.currentTimeMillis() : Inputs.whole("to", to, 0, LAST_MILLIS);
         long begin = from == null ? Math.max(0, end - HOUR_MILLIS) : Inputs.whole("from", from, 0, LAST_MILLIS);
         if (begin > end) {
-            throw ProblemException.badRequest(
-                    "out-of-range",
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE,
                     "from must be between 0 and `to`, in milliseconds, not " + begin + " with `to` " + end + ".");
         }
         BlockHash network = chain.cursor().network();
@@ -100,8 +101,8 @@ public class ReplayResource {
         if (after != null) {
             Matcher cursor = CURSOR.matcher(after);
             if (!cursor.matches()) {
-                throw ProblemException.badRequest(
-                        "invalid-cursor", "after must be the `next` value of the previous page.");
+                throw new ProblemException(
+                        ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
             }
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));
@@ -131,8 +132,8 @@ public class ReplayResource {
         TreeBlock block = tree.snapshot()
                 .block(hash)
                 .or(() -> history.block(chain.cursor().network(), hash))
-                .orElseThrow(() -> ProblemException.notFound(
-                        "unknown-block",
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.UNKNOWN_BLOCK,
                         "No arrival times are recorded for block " + hash
                                 + ": no node was monitored at that time, or the block is too old."));
         Map<String, String> names = new HashMap<>();

@@ -8,6 +8,7 @@ import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,13 +78,13 @@ public class Search {
     public SearchInfo search(@Nullable String typed) {
         String query = typed == null ? "" : typed.strip();
         if (query.isEmpty()) {
-            throw ProblemException.badRequest(
-                    "empty-query",
+            throw new ProblemException(
+                    ExplorerProblem.EMPTY_QUERY,
                     "The query is missing: set ?q= to a height, a hash, an id, an address or a node's name.");
         }
         if (query.length() > MAX_QUERY_CHARACTERS) {
-            throw ProblemException.badRequest(
-                    "query-too-long",
+            throw new ProblemException(
+                    ExplorerProblem.QUERY_TOO_LONG,
                     "A query has at most " + MAX_QUERY_CHARACTERS + " characters, this one has " + query.length()
                             + ".");
         }

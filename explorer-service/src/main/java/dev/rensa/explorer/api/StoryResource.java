@@ -9,6 +9,7 @@ import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeTroubleException;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.Consumes;
@@ -48,7 +49,7 @@ public class StoryResource {
     public StoryView story() {
         return book.view()
                 .orElseThrow(() ->
-                        ProblemException.notFound("no-story", "No story has been started since the explorer started."));
+                        new ProblemException(ExplorerProblem.NO_STORY, "No story has been started since the explorer started."));
     }
 
     /** Creates a story without running a step. An administrative call. */
@@ -57,8 +58,8 @@ public class StoryResource {
     public StoryView begin(@Nullable StoryRequest wish, @Context HttpServerRequest request) {
         guard.check(request);
         if (!book.begin(plan(LabResource.required(wish)), genesis())) {
-            throw ProblemException.conflict(
-                    "story-under-way", "Another story is running. End it and wait for its current step.");
+            throw new ProblemException(
+                    ExplorerProblem.STORY_UNDER_WAY, "Another story is running. End it and wait for its current step.");
         }
         return story();
     }
@@ -69,8 +70,8 @@ public class StoryResource {
         LabReader.requireApart(honest, attackers);
         List<String> bridges = reader.bridges(honest, attackers);
         if (!bridges.isEmpty()) {
-            throw ProblemException.badRequest(
-                    "bridges",
+            throw new ProblemException(
+                    ExplorerProblem.BRIDGES,
                     "Nodes on neither side would connect the two sides: put " + String.join(", ", bridges)
                             + " on one of them.");
         }
@@ -101,7 +102,7 @@ public class StoryResource {
                 // The next one is asked.
             }
         }
-        throw ProblemException.unavailable("no-node-answers", "No node provides the genesis document.");
+        throw new ProblemException(ExplorerProblem.NO_NODE_ANSWERS, "No node provides the genesis document.");
     }
 
     /** Takes the next step; {@code GET} tells when it is done. An administrative call. */
@@ -110,7 +111,7 @@ public class StoryResource {
     public StoryView next(@Context HttpServerRequest request) {
         guard.check(request);
         if (!book.next()) {
-            throw ProblemException.conflict("no-step", "The story has not started, is running a step, or has ended.");
+            throw new ProblemException(ExplorerProblem.NO_STEP, "The story has not started, is running a step, or has ended.");
         }
         reader.changed();
         return story();

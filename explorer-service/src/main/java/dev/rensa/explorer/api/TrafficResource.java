@@ -2,6 +2,7 @@ package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.traffic.SampleTraffic.TrafficInfo;
+import dev.rensa.service.http.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -35,8 +36,8 @@ public class TrafficResource {
     public TrafficInfo start(@Context HttpServerRequest request) {
         guard.check(request);
         if (!traffic.info().available()) {
-            throw ProblemException.conflict(
-                    "no-test-coins", "Sample payments need the faucet of a development network.");
+            throw new ProblemException(
+                    ExplorerProblem.NO_TEST_COINS, "Sample payments need the faucet of a development network.");
         }
         traffic.start();
         return traffic.info();

@@ -12,6 +12,7 @@ import dev.rensa.explorer.quorum.ValidatorBook;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +39,8 @@ public class ValidatorsReader {
     public ValidatorsInfo validators() {
         chain.requireQuorum();
         return common().map(this::info)
-                .orElseThrow(() -> ProblemException.unavailable(
-                        "no-node-answers", "No reachable node reports its validators; /api/nodes says why."));
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS, "No reachable node reports its validators; /api/nodes says why."));
     }
 
     /** The validators; empty where blocks are mined, and while no node says anything. */

@@ -1,7 +1,9 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -84,18 +86,18 @@ public class WaitingResource {
                     String hex) {
         String digits = hex.strip();
         if (digits.length() > 2 * Transaction.MAX_BYTES) {
-            throw ProblemException.badRequest(
-                    "size-limit", "A transaction has at most " + 2 * Transaction.MAX_BYTES + " hexadecimal digits.");
+            throw new ProblemException(
+                    ExplorerProblem.SIZE_LIMIT, "A transaction has at most " + 2 * Transaction.MAX_BYTES + " hexadecimal digits.");
         }
         try {
             return nodes.submit(Transaction.decode(HexFormat.of().parseHex(digits)))
                     .id();
         } catch (MalformedException e) {
-            throw ProblemException.badRequest(
-                    e.rejection().reason().code(), "The transaction is malformed: " + e.getMessage() + ".");
+            throw new ProblemException(Problem.of(
+                    400, e.rejection().reason().code(), "The transaction is malformed: " + e.getMessage() + "."));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "malformed", "Send the transaction as its canonical bytes in hexadecimal digits.");
+            throw new ProblemException(
+                    ExplorerProblem.MALFORMED, "Send the transaction as its canonical bytes in hexadecimal digits.");
         }
     }
 }

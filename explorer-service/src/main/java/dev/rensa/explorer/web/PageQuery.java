@@ -1,7 +1,8 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.ProblemException;
+import dev.rensa.explorer.api.ExplorerProblem;
 import dev.rensa.explorer.api.QueryRules;
+import dev.rensa.service.http.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
@@ -33,14 +34,14 @@ public final class PageQuery {
     private static Optional<ProblemException> problem(UriInfo uri) {
         MultivaluedMap<String, String> query = uri.getQueryParameters();
         return QueryRules.problem(uri)
-                .or(() -> unknown(query, "lang", name -> Reader.language(name) != null, "`en` or `ja`"))
-                .or(() -> unknown(query, "theme", Reader::isTheme, "`light`, `dark` or `system`"));
+                .or(() -> unknown(query, "lang", ExplorerProblem.INVALID_LANG, name -> Reader.language(name) != null, "`en` or `ja`"))
+                .or(() -> unknown(query, "theme", ExplorerProblem.INVALID_THEME, Reader::isTheme, "`light`, `dark` or `system`"));
     }
 
     private static Optional<ProblemException> unknown(
-            MultivaluedMap<String, String> query, String name, Predicate<String> known, String names) {
+            MultivaluedMap<String, String> query, String name, ExplorerProblem code, Predicate<String> known, String names) {
         return Optional.ofNullable(query.getFirst(name))
                 .filter(known.negate())
-                .map(_ -> ProblemException.badRequest("invalid-" + name, name + " must be " + names + "."));
+                .map(_ -> new ProblemException(code, name + " must be " + names + "."));
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.api;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.origin.RequestOrigin;
 import java.util.Optional;
 import java.util.Set;

@@ -13,6 +13,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AccountProof;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -17,6 +17,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.rensa.node.api.EventFeed.Sent;
 import dev.rensa.node.chain.ChainHead;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;

@@ -1,5 +1,6 @@
 package dev.rensa.node.api;
 
+import dev.rensa.service.http.ProblemException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.rensa.node.api;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.RejectionStatus;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
@@ -12,7 +13,7 @@ final class HttpProblems {
     private HttpProblems() {}
 
     static Problem of(Rejection rejection) {
-        return Problem.of(ProblemStatus.of(rejection.reason()), rejection);
+        return Problem.of(RejectionStatus.of(rejection.reason()), rejection);
     }
 
     /** The answer to a request that is refused. */

@@ -4,6 +4,7 @@ import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.service.http.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.rensa.node.api;
 import dev.rensa.node.mining.MiningMode;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.concurrent.CompletionStage;
 
 /** Validators and receipts. */

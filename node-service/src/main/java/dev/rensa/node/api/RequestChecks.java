@@ -6,6 +6,7 @@ import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

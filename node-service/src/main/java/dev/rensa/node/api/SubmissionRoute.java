@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import dev.rensa.node.chain.StorageException;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TransactionRequest;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.origin.RequestOrigin;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;

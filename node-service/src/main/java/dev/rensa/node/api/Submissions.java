@@ -3,6 +3,7 @@ package dev.rensa.node.api;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -9,6 +9,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.service.http.ProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.merkle.MerkleProof;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
 import java.util.HexFormat;
 import java.util.Optional;
 

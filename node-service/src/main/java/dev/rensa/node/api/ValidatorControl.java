@@ -6,6 +6,7 @@ import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.service.http.ProblemException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,7 +1,6 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.LabControl;
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
@@ -10,6 +9,7 @@ import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

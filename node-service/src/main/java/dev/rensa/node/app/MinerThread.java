@@ -1,7 +1,6 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.Miner;
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.mining.BlockDraft;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.HashBudget;
@@ -11,6 +10,7 @@ import dev.rensa.node.mining.NonceSearch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.loop.WorkLoop;
 import java.time.Duration;
 import java.util.List;

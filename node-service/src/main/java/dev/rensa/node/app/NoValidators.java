@@ -1,6 +1,5 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.peer.NodeKey;
@@ -9,6 +8,7 @@ import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,11 +1,11 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.NonceSearch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

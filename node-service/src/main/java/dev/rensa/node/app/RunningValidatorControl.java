@@ -1,6 +1,5 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.ChainView;
@@ -28,6 +27,7 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;

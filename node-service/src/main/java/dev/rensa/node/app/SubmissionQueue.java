@@ -1,11 +1,11 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.api.Submissions;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.node.api.EventFeed.Sent;
 import dev.rensa.protocol.api.NodeEvent;
+import dev.rensa.service.http.ProblemException;
 import io.quarkus.runtime.ShutdownEvent;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.RejectionStatus;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
@@ -32,7 +33,7 @@ class SubmissionRouteTest {
         Map<String, Object> forged = ApiClient.fields(TestNetwork.transfer(SENDER, 1, 1, 10));
         forged.put("signature", "01".repeat(64));
 
-        assertSameResponse(ProblemStatus.of(RejectionReason.INVALID_SIGNATURE), forged, Map.of());
+        assertSameResponse(RejectionStatus.of(RejectionReason.INVALID_SIGNATURE), forged, Map.of());
         assertSameResponse(400, "{\"sender\": }", Map.of());
         assertSameResponse(400, "null", Map.of());
         assertSameResponse(403, forged, Map.of("Origin", "https://shop.example"));

@@ -3,12 +3,12 @@ package dev.rensa.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.node.api.ProblemException;
 import dev.rensa.node.api.TestNetwork;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

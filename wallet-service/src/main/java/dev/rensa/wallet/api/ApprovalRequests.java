@@ -3,11 +3,13 @@ package dev.rensa.wallet.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import java.time.Clock;
 import java.util.Optional;
@@ -35,9 +37,8 @@ public final class ApprovalRequests {
                 ? Optional.empty()
                 : approvals.findByIdempotencyKey(network.toHex(), wallet.id().value(), key);
         if (earlier.isPresent() && !earlier.get().requestHash().equals(hash)) {
-            throw new ApiProblem(
-                    422,
-                    "idempotency-key-reused",
+            throw new ProblemException(
+                    WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made approval "
                             + earlier.get().id() + ": use a new key for a new transfer");
         }
@@ -80,9 +81,8 @@ public final class ApprovalRequests {
         }
         Optional<Approval> meanwhile = earlier(network, wallet, hash, key);
         if (meanwhile.isEmpty()) {
-            throw new ApiProblem(
-                    503,
-                    "too-many-approvals",
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_APPROVALS,
                     Approval.MAX_WAITING
                             + " transfers of this wallet await approval, which is the limit: approve or refuse some "
                             + "first");

@@ -1,10 +1,12 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.PolicyRefusalException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -71,7 +73,7 @@ public class ApprovalResource {
             @QueryParam("before") @Nullable String before,
             @QueryParam("limit") @Nullable String limit) {
         if (state != null && !STATES.contains(state)) {
-            throw ApiProblem.malformed("the parameter `state` must be `" + Approval.WAITING + "`, `" + Approval.APPROVED
+            throw ProblemException.malformed("the parameter `state` must be `" + Approval.WAITING + "`, `" + Approval.APPROVED
                     + "` or `" + Approval.REFUSED + "`");
         }
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
@@ -120,23 +122,21 @@ public class ApprovalResource {
         Approval asked = find(approvalId);
         String actor = caller.actor();
         if (actor.equals(asked.requestedBy())) {
-            throw new ApiProblem(
-                    403, "same-person", "you cannot approve your own transfer: another person must approve it");
+            throw new ProblemException(
+                    WalletProblem.SAME_PERSON, "you cannot approve your own transfer: another person must approve it");
         }
         if (asked.transferId() != null) {
             return view(asked);
         }
         service.requirePresent("this approval", BlockHash.fromHex(asked.network()));
         if (clock.millis() - asked.createdAtMillis() > Approval.MAX_AGE.toMillis()) {
-            throw new ApiProblem(
-                    409,
-                    "approval-expired",
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_EXPIRED,
                     "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");
         }
         if (asked.restored() && !isUnpaid) {
-            throw new ApiProblem(
-                    409,
-                    "approval-restored",
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_RESTORED,
                     "this request comes from a backup, and the original wallet may have paid it since: "
                             + "check the account's transactions, then approve it with ?unpaid=true or refuse it");
         }
@@ -179,8 +179,8 @@ public class ApprovalResource {
     public PolicyViews.ApprovalView withdraw(@PathParam("approvalId") String approvalId) {
         Approval asked = find(approvalId);
         if (!caller.actor().equals(asked.requestedBy())) {
-            throw new ApiProblem(
-                    403, "other-person", "only the requester can withdraw a transfer; an approver can refuse it");
+            throw new ProblemException(
+                    WalletProblem.OTHER_PERSON, "only the requester can withdraw a transfer; an approver can refuse it");
         }
         return refuse(asked, "transfer-withdrawn");
     }
@@ -199,16 +199,16 @@ public class ApprovalResource {
         return view(now);
     }
 
-    private static ApiProblem decided(Approval approval) {
-        return new ApiProblem(
-                409, "decided", "this transfer was already " + approval.state() + " by " + approval.decidedBy());
+    private static ProblemException decided(Approval approval) {
+        return new ProblemException(
+                WalletProblem.DECIDED, "this transfer was already " + approval.state() + " by " + approval.decidedBy());
     }
 
     private Approval find(String id) {
         return approvals
                 .find(id)
                 .orElseThrow(
-                        () -> new ApiProblem(404, "unknown-approval", "no approval has this id: see GET /approvals"));
+                        () -> new ProblemException(WalletProblem.UNKNOWN_APPROVAL, "no approval has this id: see GET /approvals"));
     }
 
     private PolicyViews.ApprovalView view(Approval approval) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.backup.Archive;
@@ -10,6 +11,7 @@ import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.policy.PolicyStore;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -145,7 +147,7 @@ public class BackupResource {
             @RestForm("file") @Nullable FileUpload file, @RestForm("passphrase") @Nullable String passphrase)
             throws IOException {
         if (file == null || passphrase == null) {
-            throw ApiProblem.malformed("send a form with the fields `file` and `passphrase`");
+            throw ProblemException.malformed("send a form with the fields `file` and `passphrase`");
         }
         wallets.requireUnlocked();
         takeTurn();
@@ -195,7 +197,7 @@ public class BackupResource {
 
     private void takeTurn() {
         if (!turn.tryAcquire()) {
-            throw new ApiProblem(503, "busy", "another backup is being made or restored: try again later");
+            throw new ProblemException(WalletProblem.BUSY, "another backup is being made or restored: try again later");
         }
     }
 }

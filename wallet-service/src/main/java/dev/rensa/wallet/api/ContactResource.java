@@ -1,9 +1,11 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -65,7 +67,7 @@ public class ContactResource {
         PublicKey key = RequestReader.address(request.address(), "address", presenter.prefix());
         String note = request.note() == null ? "" : request.note().strip();
         if (note.length() > Contact.MAX_NOTE_LENGTH) {
-            throw ApiProblem.malformed("the field `note` may have at most " + Contact.MAX_NOTE_LENGTH + " characters");
+            throw ProblemException.malformed("the field `note` may have at most " + Contact.MAX_NOTE_LENGTH + " characters");
         }
         Optional<Contact> former = contacts.find(label);
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
@@ -78,9 +80,8 @@ public class ContactResource {
                                 .orElse(""),
                 () -> contacts.put(contact));
         if (!written) {
-            throw new ApiProblem(
-                    409,
-                    "too-many-contacts",
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_CONTACTS,
                     "the address book has reached its limit of " + Contact.MAX_CONTACTS + " entries");
         }
         return view(contact);
@@ -94,7 +95,7 @@ public class ContactResource {
     @APIResponse(responseCode = "404", description = "unknown-contact")
     public Response remove(@PathParam("name") String name) {
         if (!audit.order(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
-            throw new ApiProblem(404, "unknown-contact", "no contact has this name");
+            throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");
         }
         return Response.noContent().build();
     }

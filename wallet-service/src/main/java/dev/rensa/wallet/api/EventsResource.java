@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
@@ -106,7 +107,7 @@ public class EventsResource {
         for (String name : text.split(",", -1)) {
             Set<NoticeType> named = NoticeType.named(name.strip());
             if (named.isEmpty()) {
-                throw ApiProblem.malformed("`types` must contain only `transfer`, `received`, `chain`, or these names: "
+                throw ProblemException.malformed("`types` must contain only `transfer`, `received`, `chain`, or these names: "
                         + String.join(
                                 ", ",
                                 Arrays.stream(NoticeType.values())

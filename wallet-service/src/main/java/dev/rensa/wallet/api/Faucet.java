@@ -4,12 +4,14 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Quota;
+import dev.rensa.wallet.problem.WalletProblem;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,24 +45,21 @@ public final class Faucet {
     /** Counts a request, or refuses it. */
     void take(String client, PublicKey recipient, Amount amount) {
         if (maximum.isLessThan(amount)) {
-            throw new ApiProblem(
-                    400,
-                    "faucet-limit",
+            throw new ProblemException(
+                    WalletProblem.FAUCET_LIMIT,
                     "the limit per request is " + maximum + " (rensa.wallet.faucet.max-amount), but " + amount
                             + " was requested");
         }
         if (!clients.take(client, 1)) {
-            throw new ApiProblem(
-                    429,
-                    "faucet-client-limit",
+            throw new ProblemException(
+                    WalletProblem.FAUCET_CLIENT_LIMIT,
                     "this client has reached the limit of " + clients.limit()
                             + " requests per hour (rensa.wallet.faucet.client-per-hour): try again later");
         }
         if (!recipients.take(recipient.toHex(), amount.mon())) {
             clients.giveBack(client, 1);
-            throw new ApiProblem(
-                    429,
-                    "faucet-recipient-limit",
+            throw new ProblemException(
+                    WalletProblem.FAUCET_RECIPIENT_LIMIT,
                     "this recipient would get more than " + recipients.limit()
                             + " mon within a day (rensa.wallet.faucet.recipient-per-day): ask for less, or later");
         }

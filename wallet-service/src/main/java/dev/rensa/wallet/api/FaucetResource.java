@@ -1,7 +1,9 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.WriterTimeoutException;
@@ -58,9 +60,8 @@ public class FaucetResource {
         Requests.NewDrip request = RequestReader.body(body);
         service.network();
         Wallet wallet = faucet.wallet()
-                .orElseThrow(() -> new ApiProblem(
-                        404,
-                        "faucet-off",
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.FAUCET_OFF,
                         "the faucet is available only on the development network, with "
                                 + "rensa.wallet.faucet.enabled=true"));
         var recipient = RequestReader.address(

@@ -1,8 +1,10 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -52,7 +54,7 @@ public class KeyResource {
         String name = RequestReader.label(request.name(), "name", ApiKey.MAX_NAME_LENGTH);
         Role role = Role.ofCode(request.role() == null ? "" : request.role())
                 .orElseThrow(() ->
-                        ApiProblem.malformed("the field `role` must be `reader`, `spender`, `approver` or `admin`"));
+                        ProblemException.malformed("the field `role` must be `reader`, `spender`, `approver` or `admin`"));
         KeyRing.Created created = ring.create(name, role, caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(AccessViews.KeyView.of(created.key(), created.secret()))
@@ -75,7 +77,7 @@ public class KeyResource {
     @APIResponse(responseCode = "409", description = "last-admin-key")
     public Response revoke(@PathParam("keyId") String keyId) {
         if (!ring.revoke(keyId, caller.actor())) {
-            throw new ApiProblem(404, "unknown-key", "there is no active key with this id: GET /keys lists them");
+            throw new ProblemException(WalletProblem.UNKNOWN_KEY, "there is no active key with this id: GET /keys lists them");
         }
         return Response.noContent().build();
     }

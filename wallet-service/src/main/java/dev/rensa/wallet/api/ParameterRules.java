@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.verdict.RejectionReason;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -47,7 +48,7 @@ class ParameterRules {
             request.response()
                     .setStatusCode(400)
                     .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-                    .end(Json.encode(Problem.of(400, ApiProblem.MALFORMED, problem.get())));
+                    .end(Json.encode(Problem.of(400, RejectionReason.MALFORMED_REQUEST.code(), problem.get())));
             return;
         }
         request.next();

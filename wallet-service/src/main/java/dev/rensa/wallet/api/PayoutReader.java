@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.sheet.Columns;
 import dev.rensa.wallet.sheet.SavedText;
 import dev.rensa.wallet.sheet.Sheet;
@@ -75,14 +77,14 @@ final class PayoutReader {
             }
             return lines;
         } catch (SheetException e) {
-            throw ApiProblem.malformed(String.valueOf(e.getMessage()));
+            throw ProblemException.malformed(String.valueOf(e.getMessage()));
         }
     }
 
     /** Checks every line before any is accepted. */
     static List<Order> orders(List<Line> lines, Function<Requests.NewTransfer, Order> reader) {
         if (lines.isEmpty()) {
-            throw ApiProblem.malformed("the payout has no lines");
+            throw ProblemException.malformed("the payout has no lines");
         }
         requireFewEnough(lines.size());
         List<Order> orders = new ArrayList<>(lines.size());
@@ -91,18 +93,17 @@ final class PayoutReader {
             Line line = lines.get(number);
             try {
                 if (line.problem() != null) {
-                    throw ApiProblem.malformed(line.problem());
+                    throw ProblemException.malformed(line.problem());
                 }
                 orders.add(reader.apply(line.transfer()));
-            } catch (ApiProblem e) {
+            } catch (ProblemException e) {
                 wrong.add("line " + number + ": " + e.getMessage()
                         + (line.textLine() == 0 ? "" : " (line " + line.textLine() + " of the text)"));
             }
         }
         if (!wrong.isEmpty()) {
-            throw new ApiProblem(
-                    422,
-                    "invalid-lines",
+            throw new ProblemException(
+                    WalletProblem.INVALID_LINES,
                     wrong.size() + " of " + lines.size() + " lines are wrong, and nothing was accepted; "
                             + String.join("; ", wrong.subList(0, Math.min(wrong.size(), MAX_NAMED)))
                             + (wrong.size() > MAX_NAMED ? "; and more" : ""));
@@ -119,8 +120,8 @@ final class PayoutReader {
 
     private static void requireFewEnough(int lines) {
         if (lines > Payout.MAX_LINES) {
-            throw new ApiProblem(
-                    400, "too-many-lines", "a payout has at most " + Payout.MAX_LINES + " lines: split it");
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_LINES, "a payout has at most " + Payout.MAX_LINES + " lines: split it");
         }
     }
 

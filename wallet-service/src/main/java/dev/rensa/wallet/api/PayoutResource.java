@@ -1,7 +1,9 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.policy.PolicyRefusalException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Payouts;
@@ -87,7 +89,7 @@ public class PayoutResource {
                 .anyMatch(line -> line == null
                         || RequestReader.isGiven(line.account())
                         || RequestReader.isGiven(line.validUntil()))) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "each line must be an object with recipient, amount or coins, and optionally memo, fee "
                             + "or urgency");
         }
@@ -174,7 +176,7 @@ public class PayoutResource {
         Wallet wallet = service.wallet(id);
         Payout payout = store.find(new TransferId(payoutId))
                 .filter(found -> found.wallet().equals(wallet.id()))
-                .orElseThrow(() -> new ApiProblem(404, "unknown-payout", "this wallet has no payout with this id"));
+                .orElseThrow(() -> new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
         int first = RequestReader.parameter(from, "from", 0, 0, Payout.MAX_LINES);
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
         List<Transfer> lines = store.lines(payout.id(), first, size);
@@ -189,7 +191,7 @@ public class PayoutResource {
     private Response accept(Wallet wallet, @Nullable String key, int account, List<PayoutReader.Line> lines) {
         String name = RequestReader.idempotencyKey(key);
         if (name == null) {
-            throw ApiProblem.malformed("a payout needs an Idempotency-Key: without one a repeated request pays twice");
+            throw ProblemException.malformed("a payout needs an Idempotency-Key: without one a repeated request pays twice");
         }
         Payouts.Accepted accepted = service.payout(wallet, account, lines, name, caller.actor());
         return Response.accepted(view(accepted.payout()))

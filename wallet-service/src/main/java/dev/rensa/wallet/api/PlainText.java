@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.verdict.RejectionReason;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
@@ -42,7 +43,7 @@ class PlainText {
             request.response()
                     .setStatusCode(400)
                     .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-                    .end(Json.encode(Problem.of(400, ApiProblem.MALFORMED, "the path or query " + FORBIDDEN)));
+                    .end(Json.encode(Problem.of(400, RejectionReason.MALFORMED_REQUEST.code(), "the path or query " + FORBIDDEN)));
             return;
         }
         request.next();

@@ -1,10 +1,12 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -86,9 +88,8 @@ public class PolicyResource {
                 && recipients.isEmpty()
                 && policies.find(wallet.id().value()).stream()
                         .anyMatch(former -> !former.recipients().isEmpty())) {
-            throw new ApiProblem(
-                    409,
-                    "permits-everybody",
+            throw new ProblemException(
+                    WalletProblem.PERMITS_EVERYBODY,
                     "without its last recipient this policy would permit payments to everybody: leave `recipients` out if"
                             + " you want that, or set `maxTransfer` to 0 to permit none");
         }
@@ -99,7 +100,7 @@ public class PolicyResource {
             return Set.of();
         }
         if (addresses.size() > Policy.MAX_RECIPIENTS) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "the field `recipients` may have at most " + Policy.MAX_RECIPIENTS + " addresses");
         }
         Set<PublicKey> keys = new HashSet<>();
@@ -119,7 +120,7 @@ public class PolicyResource {
 
     private static @Nullable Long atLeastZero(@Nullable Long value, String field) {
         if (value != null && value < 0) {
-            throw ApiProblem.malformed("the field `" + field + "` must not be below 0; leave it out for no limit");
+            throw ProblemException.malformed("the field `" + field + "` must not be below 0; leave it out for no limit");
         }
         return value;
     }

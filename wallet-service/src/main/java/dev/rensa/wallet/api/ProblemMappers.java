@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.key.TooManyGuessesException;
 import dev.rensa.wallet.key.VaultException;
@@ -44,8 +46,8 @@ class ProblemMappers {
     }
 
     @ServerExceptionMapper
-    Response problem(ApiProblem e) {
-        return answer(e.status(), e.code(), sentence(e));
+    Response problem(ProblemException e) {
+        return answer(e.problem().status(), e.problem().code(), sentence(e));
     }
 
     @ServerExceptionMapper
@@ -170,7 +172,7 @@ class ProblemMappers {
             case 413 -> BodyLimit.tooLarge();
             case 415 -> unsupported(request);
             default ->
-                answer(status, status >= 500 ? "internal-error" : ApiProblem.MALFORMED, "the request cannot be served");
+                answer(status, status >= 500 ? "internal-error" : RejectionReason.MALFORMED_REQUEST.code(), "the request cannot be served");
         };
     }
 
@@ -206,7 +208,7 @@ class ProblemMappers {
     @ServerExceptionMapper
     Response anything(Exception e) {
         if (isOfTheFormParser(e)) {
-            return answer(400, ApiProblem.MALFORMED, "the body is not valid multipart/form-data, or is truncated");
+            return answer(400, RejectionReason.MALFORMED_REQUEST.code(), "the body is not valid multipart/form-data, or is truncated");
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed unexpectedly", e);
         return answer(500, "internal-error", "internal error; see the wallet's log");
@@ -226,7 +228,7 @@ class ProblemMappers {
     }
 
     private static Response malformed(JsonProcessingException e) {
-        return answer(400, ApiProblem.MALFORMED, describe(e));
+        return answer(400, RejectionReason.MALFORMED_REQUEST.code(), describe(e));
     }
 
     /** Reports only the position of the error, because the content may include a mnemonic. */

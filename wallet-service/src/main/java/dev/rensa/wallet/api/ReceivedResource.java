@@ -3,8 +3,10 @@ package dev.rensa.wallet.api;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
@@ -90,13 +92,12 @@ public class ReceivedResource {
     private static Account account(Wallet wallet, String index) {
         return wallet.account(RequestReader.parameter(index, "account", 0, 0, Wallet.MAX_ACCOUNTS))
                 .orElseThrow(
-                        () -> new ApiProblem(404, "unknown-account", "this wallet has no account with this index"));
+                        () -> new ProblemException(WalletProblem.UNKNOWN_ACCOUNT, "this wallet has no account with this index"));
     }
 
-    private static ApiProblem unknown() {
-        return new ApiProblem(
-                404,
-                "unknown-payment",
+    private static ProblemException unknown() {
+        return new ProblemException(
+                WalletProblem.UNKNOWN_PAYMENT,
                 "this wallet has received no payment with this id: see GET /wallets/{id}/received");
     }
 }

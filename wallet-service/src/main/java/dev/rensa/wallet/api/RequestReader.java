@@ -10,6 +10,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Memo;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.transfer.Order;
 import java.math.BigDecimal;
@@ -35,7 +36,7 @@ final class RequestReader {
     /** Returns the body, which is required. */
     static <T> T body(@Nullable T body) {
         if (body == null) {
-            throw ApiProblem.malformed("the body is empty: send a JSON object");
+            throw ProblemException.malformed("the body is empty: send a JSON object");
         }
         return body;
     }
@@ -67,7 +68,7 @@ final class RequestReader {
     /** The fee of a replacement, in mon. */
     static Amount fee(Requests.NewFee request) {
         if (!isGiven(request.fee())) {
-            throw ApiProblem.malformed("the field `fee` is missing: give the new fee in mon");
+            throw ProblemException.malformed("the field `fee` is missing: give the new fee in mon");
         }
         return Amount.ofMon(integer(request.fee(), "fee", 0));
     }
@@ -77,13 +78,12 @@ final class RequestReader {
             return advice.of(request.urgency(), Transaction.MIN_BYTES + memo.getBytes(StandardCharsets.UTF_8).length);
         }
         if (request.urgency() != null) {
-            throw ApiProblem.malformed("give either `fee` or `urgency`, not both");
+            throw ProblemException.malformed("give either `fee` or `urgency`, not both");
         }
         Amount fee = Amount.ofMon(integer(request.fee(), "fee", 0));
         if (fee.isLessThan(network.minimumFee())) {
-            throw new ApiProblem(
-                    422,
-                    RejectionReason.FEE_BELOW_MINIMUM.code(),
+            throw new ProblemException(
+                    RejectionReason.FEE_BELOW_MINIMUM,
                     "the fee of " + fee + " is below this network's minimum of " + network.minimumFee());
         }
         return fee;
@@ -98,16 +98,15 @@ final class RequestReader {
         boolean hasMon = mon != null && !mon.isNull();
         boolean hasCoins = coins != null && !coins.isNull();
         if (hasMon == hasCoins) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     hasMon
                             ? "give either `amount` (an integer of mon) or `coins` (a decimal text), not both"
                             : "give `amount` (an integer of mon) or `coins` (a decimal text such as \"1.5\")");
         }
         long value = mon != null && hasMon ? integer(mon, "amount", Long.MIN_VALUE) : coins(coins);
         if (value <= 0) {
-            throw new ApiProblem(
-                    400,
-                    RejectionReason.AMOUNT_NOT_POSITIVE.code(),
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_NOT_POSITIVE,
                     "the amount must be at least 1 mon, got " + value + " mon");
         }
         return Amount.ofMon(value);
@@ -115,20 +114,20 @@ final class RequestReader {
 
     static PublicKey address(@Nullable String text, String field, String prefix) {
         if (text == null) {
-            throw ApiProblem.malformed("the field `" + field + "` is missing: give an address");
+            throw ProblemException.malformed("the field `" + field + "` is missing: give an address");
         }
         try {
             return Address.parse(text.strip(), prefix).key();
         } catch (InvalidAddressException e) {
-            throw new ApiProblem(
-                    400, RejectionReason.INVALID_ADDRESS.code(), "`" + field + "` is not valid: " + e.getMessage());
+            throw new ProblemException(
+                    RejectionReason.INVALID_ADDRESS, "`" + field + "` is not valid: " + e.getMessage());
         }
     }
 
     static int index(@Nullable JsonNode node) {
         long value = node == null || node.isNull() ? 0 : integer(node, "account", 0);
         if (value > Integer.MAX_VALUE) {
-            throw ApiProblem.malformed("the field `account` must be the index of an account of this wallet");
+            throw ProblemException.malformed("the field `account` must be the index of an account of this wallet");
         }
         return (int) value;
     }
@@ -140,7 +139,7 @@ final class RequestReader {
         }
         boolean visible = key.chars().allMatch(character -> character > ' ' && character < 0x7f);
         if (key.isEmpty() || key.length() > MAX_KEY_LENGTH || !visible) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "an Idempotency-Key must have 1 to " + MAX_KEY_LENGTH + " visible ASCII characters without spaces");
         }
         return key;
@@ -150,7 +149,7 @@ final class RequestReader {
     static String label(@Nullable String label, String field, int most) {
         String text = label == null ? "" : label.strip();
         if (text.isEmpty() || text.length() > most || text.chars().anyMatch(Character::isISOControl)) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "the field `" + field + "` must have 1 to " + most + " characters and no control characters");
         }
         return text;
@@ -172,7 +171,7 @@ final class RequestReader {
                 return value;
             }
         }
-        throw ApiProblem.malformed("the parameter `" + name + "` must be an integer from " + least + " to " + most);
+        throw ProblemException.malformed("the parameter `" + name + "` must be an integer from " + least + " to " + most);
     }
 
     /** Parses a boolean query parameter. The default is false. */
@@ -183,7 +182,7 @@ final class RequestReader {
         if (text.equalsIgnoreCase("true")) {
             return true;
         }
-        throw ApiProblem.malformed("the parameter `" + name + "` must be `true` or `false`");
+        throw ProblemException.malformed("the parameter `" + name + "` must be `true` or `false`");
     }
 
     /**
@@ -210,46 +209,44 @@ final class RequestReader {
     private static String memo(@Nullable String memo) {
         String text = memo == null ? "" : memo;
         if (PlainText.isForbidden(text)) {
-            throw ApiProblem.malformed("the field `memo` " + PlainText.FORBIDDEN);
+            throw ProblemException.malformed("the field `memo` " + PlainText.FORBIDDEN);
         }
         try {
             Memo.encode(text);
             return text;
         } catch (MalformedException e) {
-            throw new ApiProblem(
-                    400, e.rejection().reason().code(), e.rejection().detail());
+            throw new ProblemException(
+                    e.rejection().reason(), e.rejection().detail());
         }
     }
 
     private static void requireSum(Amount amount, Amount fee) {
         if (amount.mon() > Long.MAX_VALUE - fee.mon()) {
-            throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount plus fee exceeds 2^63 - 1 mon");
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
     }
 
     private static long integer(@Nullable JsonNode node, String field, long least) {
         if (node == null) {
-            throw ApiProblem.malformed("the field `" + field + "` is missing");
+            throw ProblemException.malformed("the field `" + field + "` is missing");
         }
         if (!node.isNumber()) {
-            throw ApiProblem.malformed("the field `" + field + "` must be a JSON integer");
+            throw ProblemException.malformed("the field `" + field + "` must be a JSON integer");
         }
         if (!node.isIntegralNumber()) {
-            throw new ApiProblem(
-                    400,
-                    RejectionReason.AMOUNT_OUT_OF_RANGE.code(),
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
                     "the field `" + field + "` must be an integer, without a fraction or an exponent: a mon cannot be"
                             + " divided");
         }
         if (!node.canConvertToLong()) {
-            throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "the field `" + field + "` exceeds 2^63 - 1");
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` exceeds 2^63 - 1");
         }
         if (node.longValue() < least) {
-            throw new ApiProblem(
-                    400,
-                    RejectionReason.AMOUNT_OUT_OF_RANGE.code(),
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
                     "the field `" + field + "` must not be below " + least);
         }
         return node.longValue();
@@ -258,14 +255,13 @@ final class RequestReader {
     private static long coins(@Nullable JsonNode node) {
         String text = node != null && node.isTextual() ? node.textValue().strip() : "";
         if (!text.matches("-?[0-9]+(\\.[0-9]+)?") || text.length() > MAX_COINS_LENGTH) {
-            throw ApiProblem.malformed("the field `coins` must be a decimal text such as \"1.5\"");
+            throw ProblemException.malformed("the field `coins` must be a decimal text such as \"1.5\"");
         }
         try {
             return new BigDecimal(text).movePointRight(Amount.COIN_DECIMALS).longValueExact();
         } catch (ArithmeticException e) {
-            throw new ApiProblem(
-                    400,
-                    RejectionReason.AMOUNT_OUT_OF_RANGE.code(),
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
                     "`coins` has more than " + Amount.COIN_DECIMALS + " decimals or exceeds 2^63 - 1 mon");
         }
     }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -46,7 +48,7 @@ public class TransferResource {
         return store.find(new TransferId(id)).orElseThrow(TransferResource::unknown);
     }
 
-    static ApiProblem unknown() {
-        return new ApiProblem(404, "unknown-transfer", "no transfer has this id: see GET /wallets/{id}/transfers");
+    static ProblemException unknown() {
+        return new ProblemException(WalletProblem.UNKNOWN_TRANSFER, "no transfer has this id: see GET /wallets/{id}/transfers");
     }
 }

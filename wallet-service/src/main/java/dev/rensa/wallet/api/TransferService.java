@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -17,6 +18,7 @@ import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Changes;
 import dev.rensa.wallet.transfer.LostLeaseException;
@@ -105,8 +107,8 @@ public final class TransferService {
                 .orElseThrow(TransferService::unknownWallet);
     }
 
-    static ApiProblem unknownWallet() {
-        return new ApiProblem(404, "unknown-wallet", "no wallet has this id: see GET /wallets");
+    static ProblemException unknownWallet() {
+        return new ProblemException(WalletProblem.UNKNOWN_WALLET, "no wallet has this id: see GET /wallets");
     }
 
     /**
@@ -243,9 +245,8 @@ public final class TransferService {
     /** An account of a wallet by its index. */
     static Account account(Wallet wallet, int index) {
         return wallet.account(index)
-                .orElseThrow(() -> new ApiProblem(
-                        404,
-                        "unknown-account",
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.UNKNOWN_ACCOUNT,
                         "wallet " + wallet.id() + " has " + wallet.accounts().size()
                                 + " accounts, counted from 0; account " + index + " does not exist"));
     }
@@ -253,7 +254,7 @@ public final class TransferService {
     /** Refuses what a wallet without keys cannot do. */
     static void requireKeys(Wallet wallet) {
         if (wallet.watchOnly()) {
-            throw new ApiProblem(409, "watch-only", "wallet " + wallet.id() + " is watch-only: it has no keys");
+            throw new ProblemException(WalletProblem.WATCH_ONLY, "wallet " + wallet.id() + " is watch-only: it has no keys");
         }
     }
 
@@ -297,8 +298,8 @@ public final class TransferService {
         AccountView view = accounts.get(presenter.address(transfer.sender()));
         long amount = transfer.order().amount().mon();
         if (amount > Long.MAX_VALUE - fee.mon()) {
-            throw new ApiProblem(
-                    400, RejectionReason.AMOUNT_OUT_OF_RANGE.code(), "amount plus fee exceeds 2^63 - 1 mon");
+            throw new ProblemException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
         Optional<String> counted = rules.passRaise(
                 wallet.id().value(),
@@ -323,9 +324,8 @@ public final class TransferService {
     void requirePresent(String what, BlockHash network) {
         BlockHash present = network().hash();
         if (!network.equals(present)) {
-            throw new ApiProblem(
-                    409,
-                    "other-network",
+            throw new ProblemException(
+                    WalletProblem.OTHER_NETWORK,
                     what + " belongs to network " + network + ", but the nodes are on " + present);
         }
     }
@@ -334,7 +334,7 @@ public final class TransferService {
     private Amount fee(@Nullable String urgency, int bytes) {
         try {
             return fees.estimate(urgency == null ? DEFAULT_URGENCY : urgency, bytes)
-                    .orElseThrow(() -> ApiProblem.malformed(
+                    .orElseThrow(() -> ProblemException.malformed(
                             "the field `urgency` must be one of next, soon and relaxed: mined within 1, 5 or 20 "
                                     + "blocks"));
         } catch (NodeUnavailableException e) {

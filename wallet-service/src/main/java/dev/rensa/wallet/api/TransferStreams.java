@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -96,9 +98,8 @@ public final class TransferStreams implements AutoCloseable {
      */
     Multi<Line> open(TransferFeed.Filter filter, @Nullable EventPosition after, Caller.Standing who) {
         if (!hasRoom(who.name())) {
-            throw new ApiProblem(
-                    503,
-                    "too-many-listeners",
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_LISTENERS,
                     "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_A_CALLER
                             + " per caller): try again later");
         }

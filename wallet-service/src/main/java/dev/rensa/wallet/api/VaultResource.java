@@ -1,9 +1,11 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.WrongSecretException;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -74,7 +76,7 @@ public class VaultResource {
         KeyViews.Unlock request = RequestReader.body(body);
         Integer seconds = request.seconds();
         if (seconds != null && (seconds < 1 || seconds > Vault.MAX_UNLOCK.toSeconds())) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "the field `seconds` must be from 1 to " + Vault.MAX_UNLOCK.toSeconds() + ", or left out");
         }
         Optional<MasterSecret> given = optional(request.passphrase(), "passphrase");
@@ -107,14 +109,13 @@ public class VaultResource {
         Optional<MasterSecret> former = optional(request.former(), "former");
         MasterSecret next = MasterSecret.ofPassphrase(required(request.passphrase()));
         if (vault.wantsPassphrase() && former.isEmpty()) {
-            throw ApiProblem.malformed("the field `former` is missing: give the current passphrase");
+            throw ProblemException.malformed("the field `former` is missing: give the current passphrase");
         }
         requireEnough(former);
         Vault.Resealed resealed = traced("passphrase-changed", () -> vault.reseal(former, next));
         if (!audit.order(caller.actor(), "passphrase-changed", "", () -> vault.install(resealed))) {
-            throw new ApiProblem(
-                    409,
-                    "changed-meanwhile",
+            throw new ProblemException(
+                    WalletProblem.CHANGED_MEANWHILE,
                     "another request changed the passphrase at the same time: this change was not applied");
         }
         return get();
@@ -125,7 +126,7 @@ public class VaultResource {
         if (passphrase == null
                 || passphrase.length() < Vault.MIN_PASSPHRASE_LENGTH
                 || passphrase.length() > Vault.MAX_PASSPHRASE_LENGTH) {
-            throw ApiProblem.malformed("the field `passphrase` must have " + Vault.MIN_PASSPHRASE_LENGTH + " to "
+            throw ProblemException.malformed("the field `passphrase` must have " + Vault.MIN_PASSPHRASE_LENGTH + " to "
                     + Vault.MAX_PASSPHRASE_LENGTH + " characters");
         }
         return passphrase;
@@ -143,16 +144,16 @@ public class VaultResource {
 
     private void requireEnough(Optional<MasterSecret> given) {
         if (given.isPresent() && !vault.wantsPassphrase()) {
-            throw ApiProblem.malformed("this vault uses a secret file: omit the passphrase");
+            throw ProblemException.malformed("this vault uses a secret file: omit the passphrase");
         }
         if (given.isEmpty() && !vault.opensByItself()) {
-            throw ApiProblem.malformed("the field `passphrase` is missing: this vault requires it");
+            throw ProblemException.malformed("the field `passphrase` is missing: this vault requires it");
         }
     }
 
     private static Optional<MasterSecret> optional(@Nullable String passphrase, String field) {
         if (passphrase != null && passphrase.length() > Vault.MAX_PASSPHRASE_LENGTH) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "the field `" + field + "` may have at most " + Vault.MAX_PASSPHRASE_LENGTH + " characters");
         }
         return Optional.ofNullable(passphrase).map(MasterSecret::ofPassphrase);

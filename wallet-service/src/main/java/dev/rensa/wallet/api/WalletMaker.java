@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletSecret;
 import dev.rensa.wallet.key.Wallets;
@@ -40,7 +41,7 @@ final class WalletMaker {
         String words = request.mnemonic();
         if (words != null) {
             if (request.words() != null) {
-                throw ApiProblem.malformed("the field `words` cannot be combined with `mnemonic`");
+                throw ProblemException.malformed("the field `words` cannot be combined with `mnemonic`");
             }
             try (Mnemonic mnemonic = Mnemonic.parse(words)) {
                 return presenter.wallet(wallets.importMnemonic(label, mnemonic, passphrase, alongside), (String) null);
@@ -56,10 +57,10 @@ final class WalletMaker {
     private Views.WalletView watch(
             String label, Requests.NewWallet request, List<String> addresses, Wallets.Alongside alongside) {
         if (request.mnemonic() != null || request.words() != null || request.passphrase() != null) {
-            throw ApiProblem.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
+            throw ProblemException.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
         }
         if (addresses.isEmpty() || addresses.size() > Wallet.MAX_ACCOUNTS) {
-            throw ApiProblem.malformed("the field `addresses` must have 1 to " + Wallet.MAX_ACCOUNTS + " addresses");
+            throw ProblemException.malformed("the field `addresses` must have 1 to " + Wallet.MAX_ACCOUNTS + " addresses");
         }
         List<PublicKey> keys = addresses.stream()
                 .map(address -> RequestReader.address(address, "addresses", presenter.prefix()))
@@ -70,7 +71,7 @@ final class WalletMaker {
 
     private static char[] passphrase(@Nullable String passphrase) {
         if (passphrase != null && passphrase.length() > WalletSecret.MAX_PASSPHRASE_LENGTH) {
-            throw ApiProblem.malformed(
+            throw ProblemException.malformed(
                     "the field `passphrase` may have at most " + WalletSecret.MAX_PASSPHRASE_LENGTH + " characters");
         }
         return passphrase == null ? new char[0] : passphrase.toCharArray();

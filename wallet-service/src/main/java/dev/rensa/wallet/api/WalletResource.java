@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.Wallets;
@@ -7,6 +8,7 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -168,7 +170,7 @@ public class WalletResource {
     public Response addAccount(@PathParam("id") String id) {
         Wallet wallet = service.wallet(id);
         if (wallet.accounts().size() >= Wallet.MAX_ACCOUNTS) {
-            throw new ApiProblem(409, "too-many-accounts", "a wallet has at most " + Wallet.MAX_ACCOUNTS + " accounts");
+            throw new ProblemException(WalletProblem.TOO_MANY_ACCOUNTS, "a wallet has at most " + Wallet.MAX_ACCOUNTS + " accounts");
         }
         TransferService.requireKeys(wallet);
         return created(presenter.account(wallets.addAccount(wallet, null), false, null));

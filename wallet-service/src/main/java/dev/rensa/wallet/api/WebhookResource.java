@@ -1,9 +1,11 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Dispatcher;
@@ -98,9 +100,8 @@ public class WebhookResource {
         WalletId wallet = request.walletId() == null ? null : wallet(request.walletId());
         String actor = caller.actor();
         Webhooks.Created created = webhooks.create(label, url, types, wallet, actor)
-                .orElseThrow(() -> new ApiProblem(
-                        409,
-                        "too-many-webhooks",
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.TOO_MANY_WEBHOOKS,
                         "the limit of " + Webhook.MAX_WEBHOOKS + " webhooks is reached: remove one first"));
         audit.add(
                 actor,
@@ -131,7 +132,7 @@ public class WebhookResource {
             @QueryParam("limit") @Nullable String limit) {
         String wanted = state == null ? Delivery.WAITING : state;
         if (!STATES.contains(wanted)) {
-            throw ApiProblem.malformed("the parameter `state` must be `waiting` or `dead`");
+            throw ProblemException.malformed("the parameter `state` must be `waiting` or `dead`");
         }
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
         List<Delivery> page = webhooks.deliveries(
@@ -183,8 +184,8 @@ public class WebhookResource {
         return webhooks.find(id).orElseThrow(WebhookResource::unknown);
     }
 
-    private static ApiProblem unknown() {
-        return new ApiProblem(404, "unknown-webhook", "there is no webhook with this id: GET /webhooks lists them");
+    private static ProblemException unknown() {
+        return new ProblemException(WalletProblem.UNKNOWN_WEBHOOK, "there is no webhook with this id: GET /webhooks lists them");
     }
 
     private WalletId wallet(String id) {
@@ -206,9 +207,8 @@ public class WebhookResource {
                 throw malformedUrl();
             }
             if (!webhooks.allows(url)) {
-                throw new ApiProblem(
-                        422,
-                        "host-not-allowed",
+                throw new ProblemException(
+                        WalletProblem.HOST_NOT_ALLOWED,
                         "the host " + url.getHost()
                                 + " is not allowed: the operator must add it to rensa.wallet.webhooks.allowed-hosts");
             }
@@ -218,15 +218,15 @@ public class WebhookResource {
         }
     }
 
-    private static ApiProblem malformedUrl() {
-        return ApiProblem.malformed("the field `url` must be an http or https URL of at most " + Webhook.MAX_URL_LENGTH
+    private static ProblemException malformedUrl() {
+        return ProblemException.malformed("the field `url` must be an http or https URL of at most " + Webhook.MAX_URL_LENGTH
                 + " ASCII characters, without a user, such as https://shop.example/rensa");
     }
 
     private static List<String> given(List<String> types) {
         // An empty name would be dropped, and an empty list selects every type.
         if (types.stream().anyMatch(type -> type == null || type.isBlank())) {
-            throw ApiProblem.malformed("the field `types` must be a list of event types");
+            throw ProblemException.malformed("the field `types` must be a list of event types");
         }
         return types;
     }

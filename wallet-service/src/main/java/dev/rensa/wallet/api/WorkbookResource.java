@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.sheet.SheetException;
 import dev.rensa.wallet.sheet.Workbook;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -31,7 +32,7 @@ public class WorkbookResource {
         try {
             return new Table(Workbook.text(RequestReader.body(body)));
         } catch (SheetException e) {
-            throw ApiProblem.malformed(String.valueOf(e.getMessage()));
+            throw ProblemException.malformed(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.policy.Approval;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ApprovalNameTest {
         String name = TransferService.name(approval(null));
 
         assertThat(name).contains("4711");
-        assertThatThrownBy(() -> RequestReader.idempotencyKey(name)).isInstanceOf(ApiProblem.class);
+        assertThatThrownBy(() -> RequestReader.idempotencyKey(name)).isInstanceOf(ProblemException.class);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.TestWorkbook.Cell;
@@ -53,7 +54,7 @@ class PayoutReaderTest {
             assertThat(read(file, null, table.coin())).isEqualTo(table.lines());
         } else {
             assertThatThrownBy(() -> read(file, null, table.coin()))
-                    .isInstanceOf(ApiProblem.class)
+                    .isInstanceOf(ProblemException.class)
                     .hasMessageContaining(table.api());
         }
     }
@@ -101,7 +102,7 @@ class PayoutReaderTest {
                 .getBytes(Charset.forName(encoding));
 
         assertThatThrownBy(() -> memo(file, null))
-                .isInstanceOf(ApiProblem.class)
+                .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(problem)
                 .hasMessageContaining("charset=windows-1252");
     }
@@ -152,7 +153,7 @@ class PayoutReaderTest {
     @MethodSource("unclearWorkbooks")
     void shouldRefuseAWorkbookWhoseMeaningIsNotCertain(TestWorkbook workbook, String problem) {
         assertThatThrownBy(() -> read(workbook.bytes(), null, "RNS"))
-                .isInstanceOf(ApiProblem.class)
+                .isInstanceOf(ProblemException.class)
                 .hasMessageContaining(problem);
     }
 

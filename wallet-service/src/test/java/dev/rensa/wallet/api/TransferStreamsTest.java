@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.Order;
@@ -141,7 +142,7 @@ class TransferStreamsTest {
             listen((Long) null, 1000);
         }
 
-        assertThatThrownBy(() -> listen((Long) null, 1000)).isInstanceOf(ApiProblem.class);
+        assertThatThrownBy(() -> listen((Long) null, 1000)).isInstanceOf(ProblemException.class);
 
         var other = listen(990L, 1000, new Caller.Standing("key:other", () -> true));
         await(() -> notices(other).size() == 10);

@@ -1,13 +1,13 @@
-package dev.rensa.node.api;
+package dev.rensa.service.http;
 
 import dev.rensa.protocol.verdict.RejectionReason;
 
 /** The only mapping from rejection reasons to HTTP statuses. */
-final class ProblemStatus {
+public final class RejectionStatus {
 
-    private ProblemStatus() {}
+    private RejectionStatus() {}
 
-    static int of(RejectionReason reason) {
+    public static int of(RejectionReason reason) {
         return switch (reason) {
             case MALFORMED,
                     TRAILING_BYTES,

@@ -1,0 +1,76 @@
+package dev.rensa.wallet.problem;
+
+import dev.rensa.service.http.ProblemCode;
+
+/**
+ * The wallet's own problem codes with their statuses. The wallet also uses codes of the protocol, such as
+ * {@code invalid-address}. The page has a Japanese text for each code in {@code problems-ja.html}.
+ */
+public enum WalletProblem implements ProblemCode {
+    FAUCET_LIMIT(400),
+    INVALID_MNEMONIC(400),
+    TOO_MANY_LINES(400),
+
+    CREDENTIALS_REFUSED(401),
+    CREDENTIALS_REQUIRED(401),
+
+    LOOPBACK_ONLY(403),
+    OTHER_PERSON(403),
+    ROLE_MISSING(403),
+    SAME_PERSON(403),
+    WRONG_SECRET(403),
+
+    FAUCET_OFF(404),
+    UNKNOWN_ACCOUNT(404),
+    UNKNOWN_APPROVAL(404),
+    UNKNOWN_CONTACT(404),
+    UNKNOWN_KEY(404),
+    UNKNOWN_PAYMENT(404),
+    UNKNOWN_PAYOUT(404),
+    UNKNOWN_TRANSFER(404),
+    UNKNOWN_WALLET(404),
+    UNKNOWN_WEBHOOK(404),
+
+    APPROVAL_EXPIRED(409),
+    APPROVAL_RESTORED(409),
+    CHANGED_MEANWHILE(409),
+    DECIDED(409),
+    OTHER_NETWORK(409),
+    PERMITS_EVERYBODY(409),
+    TOO_MANY_ACCOUNTS(409),
+    TOO_MANY_CONTACTS(409),
+    TOO_MANY_WEBHOOKS(409),
+    WALLET_EXISTS(409),
+    WATCH_ONLY(409),
+
+    HOST_NOT_ALLOWED(422),
+    IDEMPOTENCY_KEY_REUSED(422),
+    INVALID_LINES(422),
+
+    LOCKED(423),
+
+    FAUCET_CLIENT_LIMIT(429),
+    FAUCET_RECIPIENT_LIMIT(429),
+    TOO_MANY_GUESSES(429),
+    TOO_MANY_REQUESTS(429),
+
+    STORAGE_FAILURE(500),
+    VAULT_FAILURE(500),
+
+    BUSY(503),
+    NO_ANSWER_IN_TIME(503),
+    NO_NODE(503),
+    TOO_MANY_APPROVALS(503),
+    TOO_MANY_LISTENERS(503);
+
+    private final int status;
+
+    WalletProblem(int status) {
+        this.status = status;
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+}
