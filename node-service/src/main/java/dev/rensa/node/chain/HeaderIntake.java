@@ -128,6 +128,7 @@ final class HeaderIntake {
             last = known;
             return judgeKnown(known);
         }
+        // R-H3: the parent is known and valid.
         HeaderRecord parent = update.find(header.parent());
         if (parent == null) {
             return BodyRules.rejected(

@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  */
 public record ShortIdKey(long key0, long key1) {
 
-    /** The key for a block and a salt. */
+    /** P-12: the key for a block and a salt. */
     public static ShortIdKey of(BlockHash block, long salt) {
         byte[] saltBytes = ByteBuffer.allocate(Long.BYTES).putLong(salt).array();
         ByteBuffer key = ByteBuffer.wrap(Hash.of(Sha256.taggedHash("rensa/short-id", block.toBytes(), saltBytes))

@@ -3,7 +3,7 @@ package dev.rensa.node.peer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The size limit of a message body.
+ * The size limit of a message body. Some depend on the network's largest block (P-19).
  *
  * @param maximum the limit in bytes on any network
  * @param onNetwork the limit in bytes, given the network's maximum transaction bytes per block

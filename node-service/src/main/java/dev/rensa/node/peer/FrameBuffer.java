@@ -115,6 +115,7 @@ final class FrameBuffer {
             throw new MalformedException(
                     RejectionReason.TLS_FAILED, "the peer uses TLS, but this node does not (rensa.peer.tls)");
         }
+        // P-1: the length is checked before anything after it is read.
         if (length < FrameType.TYPE_BYTES || length > MessageLimits.MAX_FRAME_BYTES) {
             throw new MalformedException(
                     length == 0 ? RejectionReason.MALFORMED : RejectionReason.SIZE_LIMIT,
@@ -126,10 +127,12 @@ final class FrameBuffer {
 
     private void checkType() {
         FrameType type = headType();
+        // P-3: only the messages of the handshake may come before its end.
         if (handshakeOnly && !type.isHandshake() && type != FrameType.GOODBYE) {
             throw new MalformedException(
                     RejectionReason.UNEXPECTED_MESSAGE, type + " arrived before the handshake ended");
         }
+        // P-2: each type has its own limit.
         type.requireLength(declaredLength);
     }
 

@@ -14,7 +14,7 @@ import dev.rensa.protocol.crypto.Signature;
  */
 final class HandshakeProof {
 
-    /** BIP-340 tag of the message that is signed. */
+    /** P-9: the BIP-340 tag of the message that is signed. */
     static final String TAG = "rensa/handshake";
 
     private static final byte[] DIALER = {0};

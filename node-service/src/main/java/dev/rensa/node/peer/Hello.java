@@ -88,6 +88,7 @@ record Hello(
     }
 
     private static Hello read(ByteReader reader) {
+        // P-5 and P-6: magic and version come first.
         if (reader.readInt() != MAGIC) {
             throw new MalformedException(RejectionReason.MALFORMED, "the peer does not speak Rensa's protocol");
         }

@@ -13,9 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jboss.logging.Logger;
 
 /**
- * The connected peers, with one link per node key and a limit on the total. Only this class reports connects and
- * disconnects to {@link PeerEvents}. It does so in order and under its lock, so the writer never sees two links to one
- * key.
+ * The connected peers, with one link per node key (P-10) and a limit on the total (P-11). Only this class reports
+ * connects and disconnects to {@link PeerEvents}. It does so in order and under its lock, so the writer never sees two
+ * links to one key.
  *
  * <p>Thread-safe.
  */

@@ -336,8 +336,7 @@ final class PeerConnection implements PeerLink {
     }
 
     /**
-     * Handles a protocol violation. It counts against the key of an authenticated peer, and otherwise against the
-     * address.
+     * P-4: a protocol violation counts against the key of an authenticated peer, and otherwise against the address.
      */
     private void misbehaved(Rejection rejection) {
         if (info == null || !isLinked()) {

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * The unanswered requests to one peer. Responses are large, so an unsolicited one is rejected after the frame header,
- * before memory is allocated. Thread-safe.
+ * before memory is allocated (P-15). Thread-safe.
  */
 final class PendingRequests {
 

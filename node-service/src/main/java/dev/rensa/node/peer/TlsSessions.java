@@ -23,6 +23,7 @@ import javax.net.ssl.SSLSession;
  */
 final class TlsSessions {
 
+    // P-16: every connection uses this version, and checks the authority of a certificate but not its names.
     private static final String VERSION = "TLSv1.3";
 
     /** The protocol of an engine's session before there is one. */

@@ -8,8 +8,8 @@ import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
 
 /**
- * Sends certificates before the headers that they prove, so code that sends headers needs no special case for quorum
- * networks. Thread-safe, like the underlying link.
+ * P-21: sends certificates before the headers that they prove, so code that sends headers needs no special case for
+ * quorum networks. Thread-safe, like the underlying link.
  */
 final class CertifiedLink extends ForwardingLink {
     private final VotingConsensus consensus;

@@ -41,7 +41,7 @@ public record EpochState(
     /**
      * The state after a block whose leader asks for a change of validators, or for none.
      *
-     * @param ballot key to add or remove; the zero key for none
+     * @param ballot key to add or remove (R-Q2); the zero key for none
      */
     EpochState after(BlockHash block, BlockHeader header, PublicKey ballot) {
         long slot = Proposal.of(header).slot();

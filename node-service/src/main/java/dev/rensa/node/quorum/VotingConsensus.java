@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Accepts headers that a quorum of validators has finalized, and no others. The chain of such a network therefore has no
- * forks. The certificates must be {@link #offer offered} before the headers. Readers may call {@link #state} and
+ * R-Q3: accepts headers that a quorum of validators has finalized, and no others. The chain of such a network therefore
+ * has no forks. The certificates must be {@link #offer offered} before the headers. Readers may call {@link #state} and
  * {@link #certificate} from any thread.
  */
 public final class VotingConsensus extends FinalHeaderRules {

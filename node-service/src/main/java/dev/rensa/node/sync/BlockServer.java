@@ -84,6 +84,7 @@ final class BlockServer {
                 .map(Block::transactions)
                 .orElse(List.of());
         List<Integer> places = transactions.isEmpty() ? List.of() : request.indexes();
+        // P-14: a request for an index that the block does not have gets the peer banned.
         if (!places.isEmpty() && places.getLast() >= transactions.size()) {
             link.penalise(100, new Rejection(RejectionReason.UNEXPECTED_MESSAGE, "transaction index out of range"));
             return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.rensa.node.fuzz;
 
+import dev.rensa.node.discovery.BeaconFuzz;
 import dev.rensa.node.gossip.CompactBlockFuzz;
 import dev.rensa.node.maintenance.ChainFileFuzz;
 import dev.rensa.node.maintenance.ChainFileSeeds;
@@ -30,6 +31,8 @@ enum FuzzTarget {
     SNAPSHOT(SnapshotFuzz.class, SnapshotFuzz::fuzzerTestOneInput, SnapshotFuzz::seeds),
     LARGE_BUCKET(LargeBucketFuzz.class, LargeBucketFuzz::fuzzerTestOneInput, LargeBucketFuzz::seeds),
     COMPACT_BLOCK(CompactBlockFuzz.class, CompactBlockFuzz::fuzzerTestOneInput, CompactBlockFuzz::seeds),
+    BEACON(BeaconFuzz.class, BeaconFuzz::fuzzerTestOneInput, BeaconFuzz::seeds),
+    RECEIPT(ReceiptFuzz.class, ReceiptFuzz::fuzzerTestOneInput, ReceiptFuzz::seeds),
     CONSENSUS(ConsensusFuzz.class, ConsensusFuzz::fuzzerTestOneInput, ConsensusFuzz::seeds),
     CHAIN_FILE(ChainFileFuzz.class, ChainFileFuzz::fuzzerTestOneInput, ChainFileSeeds::files);
 
