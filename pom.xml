@@ -24,7 +24,7 @@
         <module>node-service</module>
         <module>wallet-service</module>
         <module>explorer-service</module>
-        <module>network-tests</module>
+        <module>client</module>
     </modules>
 
     <properties>
@@ -105,6 +105,11 @@
             <dependency>
                 <groupId>dev.rensa</groupId>
                 <artifactId>rensa-service-base</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.rensa</groupId>
+                <artifactId>rensa-client</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -416,6 +421,7 @@
             </activation>
             <modules>
                 <module>test-fixtures</module>
+                <module>network-tests</module>
             </modules>
             <build>
                 <pluginManagement>
@@ -577,6 +583,7 @@
         <profile>
             <id>benchmarks</id>
             <modules>
+                <module>network-tests</module>
                 <module>benchmarks</module>
             </modules>
         </profile>

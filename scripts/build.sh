@@ -2,7 +2,8 @@
 
 build_artifact() {
     case $1 in
-        network-tests) printf '%s' "$root/network-tests/target/lib/rensa-protocol.jar" ;;
+        client) printf '%s' "$root/client/target/lib/rensa-protocol.jar" ;;
+        network-tests) printf '%s' "$root/network-tests/target/classes" ;;
         benchmarks) printf '%s' "$root/benchmarks/target/lib/jmh-core.jar" ;;
         *) printf '%s' "$root/$1/target/quarkus-app/quarkus-run.jar" ;;
     esac
@@ -24,10 +25,10 @@ build_sources() {
 
 # Maven leaves an artifact alone whose inputs only look newer, so the last successful build counts beside its date. Folders count
 # too: a file that was deleted is seen in its folder's date alone.
-# With an argument that profile's module counts too, which has the profile's name.
+# With the argument benchmarks that module counts too, and network-tests, which it uses.
 build_is_stale() {
     local module artifact stamp=$home/built${1:+-$1}
-    for module in node-service wallet-service explorer-service network-tests ${1:+"$1"}; do
+    for module in node-service wallet-service explorer-service client ${1:+network-tests "$1"}; do
         artifact=$(build_artifact "$module")
         [ -e "$artifact" ] || return 0
         [ -e "$stamp" ] || stamp=$artifact
@@ -94,6 +95,7 @@ build_bench() {
     mkdir -p "$home/bench"
     local node=$root/node-service/target/quarkus-app commit
     local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
+    classes=$classes:$root/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
     set -- -Dbench.commit="$commit" -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
     bench_java "$@"

@@ -11,7 +11,7 @@
 
     <artifactId>rensa-test-fixtures</artifactId>
     <name>Rensa test fixtures</name>
-    <description>What the tests of several modules need: the rules for packages, a PostgreSQL server, and the report of a run</description>
+    <description>What the tests of several modules need: the rules for packages, a PostgreSQL server, a browser, and the report of a run</description>
 
     <dependencies>
         <dependency>
@@ -44,6 +44,12 @@
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-flyway</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <!-- Modules that test pages bring it. -->
+        <dependency>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>playwright</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>

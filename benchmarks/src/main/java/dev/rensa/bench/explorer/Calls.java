@@ -1,6 +1,7 @@
 package dev.rensa.bench.explorer;
 
 import dev.rensa.bench.report.Report;
+import dev.rensa.network.cluster.LocalExplorer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,7 +49,7 @@ final class Calls {
                 LockSupport.parkNanos(due - System.nanoTime());
                 String name = all.get(i % all.size()).getKey();
                 List<String> paths = all.get(i % all.size()).getValue();
-                URI uri = explorer.at(paths.get(i / all.size() % paths.size()));
+                URI uri = explorer.url().resolve(paths.get(i / all.size() % paths.size()));
                 threads.execute(() -> call(http, name, uri, due));
             }
         }

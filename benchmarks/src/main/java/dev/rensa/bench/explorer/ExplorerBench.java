@@ -5,7 +5,10 @@ import dev.rensa.bench.database.BenchPostgres;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.store.BenchNetworks;
+import dev.rensa.client.rest.ExplorerClient;
+import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
+import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
@@ -53,12 +56,13 @@ public final class ExplorerBench {
     }
 
     private void measure(String database, ScriptedNode node, Path home, Map<String, String> settings, int seconds) {
-        try (LocalExplorer explorer = new LocalExplorer(home, List.of(node.url()), settings)) {
+        try (LocalExplorer explorer = new LocalExplorer(home, List.of(node.url()), "explorer", settings)) {
+            explorer.start();
             explorer.awaitReady();
             long began = System.nanoTime();
-            long height = explorer.json("/api/index").path("height").asLong();
+            long height = explorer.client().get("/api/index").path("height").asLong();
             long before = Math.max(0, height) * PackedChain.TRANSFERS_A_BLOCK;
-            explorer.awaitIndex(INDEX_BOUND);
+            awaitIndex(explorer.client());
             double perSecond = (transfers - before) * 1e9 / (System.nanoTime() - began);
             report.add(Figure.of(
                     "g",
@@ -88,13 +92,21 @@ public final class ExplorerBench {
         }
     }
 
+    private static void awaitIndex(ExplorerClient explorer) {
+        Await.until(
+                "the chain is indexed",
+                INDEX_BOUND,
+                () -> explorer.get("/api/index").toString(),
+                () -> explorer.get("/api/index").path("state").asText().equals("current"));
+    }
+
     /** What a browser needs before it can show anything: the overview, a block's page, and what both load. */
     private void firstView(String database, LocalExplorer explorer) {
         String block =
                 "/block/" + chain.at(chain.tip().header().height() / 2).hash().toHex();
         long began = System.nanoTime();
-        explorer.get("/");
-        explorer.get(block);
+        explorer.client().page("/");
+        explorer.client().page(block);
         double first = (System.nanoTime() - began) / 1e6;
         report.add(Figure.of(
                 "g",
@@ -115,7 +127,7 @@ public final class ExplorerBench {
             String hash = chain.at(height).hash().toHex();
             heights.add(Long.toString(height));
             hashes.add(hash);
-            JsonNode first = explorer.json("/api/block/" + hash + "/txs").path(0);
+            JsonNode first = explorer.client().get("/api/block/" + hash + "/txs").path(0);
             ids.add(first.path("id").asText());
             addresses.add(first.path(i % 2 == 0 ? "sender" : "recipient").asText());
         }

@@ -4,6 +4,7 @@ import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.store.BenchNetworks;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.TestGenesis;
@@ -56,8 +57,8 @@ public final class LiveBench {
         try (LocalNetwork network = new LocalNetwork(directory, REAL_NODES, genesis, settings)) {
             network.start(REAL_NODES);
             List<URI> urls = network.nodes().stream().map(LocalNode::url).toList();
-            try (LocalExplorer explorer = new LocalExplorer(directory.resolve("explorer"), urls, Map.of())) {
-                awaitAll(explorer, REAL_NODES);
+            try (LocalExplorer explorer = new LocalExplorer(directory, urls, "explorer", Map.of())) {
+                startAndAwait(explorer, REAL_NODES);
                 Lags lags = new Lags();
                 List<EventReader> readers = new ArrayList<>();
                 for (URI url : urls) {
@@ -68,7 +69,7 @@ public final class LiveBench {
                                     event.path("timeMillis").asLong())));
                 }
                 try (EventReader _ = new EventReader(
-                        explorer.at("/api/events?types=block"),
+                        explorer.url().resolve("/api/events?types=block"),
                         (event, now) -> lags.told(event.path("hash").asText(), now))) {
                     LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(seconds));
                 }
@@ -87,9 +88,9 @@ public final class LiveBench {
             nodes.add(new ScriptedNode("node-" + i, "%02x".formatted(i + 1).repeat(32), chain));
         }
         try (LocalExplorer explorer = new LocalExplorer(
-                        directory, nodes.stream().map(ScriptedNode::url).toList(), Map.of());
+                        directory, nodes.stream().map(ScriptedNode::url).toList(), "explorer", Map.of());
                 ScheduledExecutorService clock = Executors.newScheduledThreadPool(2)) {
-            awaitAll(explorer, SIMULATED_NODES);
+            startAndAwait(explorer, SIMULATED_NODES);
             live(explorer, chain, nodes, clock, random, Calls.warmUp(seconds));
             Live live = live(explorer, chain, nodes, clock, random, seconds);
             clock.shutdownNow();
@@ -123,7 +124,7 @@ public final class LiveBench {
             int seconds) {
         Live live = new Live(new Lags(), new Calls());
         try (EventReader _ = new EventReader(
-                explorer.at("/api/events?types=block"),
+                explorer.url().resolve("/api/events?types=block"),
                 (event, now) -> live.lags().told(event.path("hash").asText(), now))) {
             var blocks = clock.scheduleAtFixedRate(
                     () -> spread(chain, nodes, live.lags(), clock, random), 0, BLOCK_MILLIS, TimeUnit.MILLISECONDS);
@@ -164,15 +165,16 @@ public final class LiveBench {
         return kinds;
     }
 
-    private static void awaitAll(LocalExplorer explorer, int nodes) {
+    private static void startAndAwait(LocalExplorer explorer, int nodes) {
+        explorer.start();
         explorer.awaitReady();
         Await.until(
                 "the explorer follows every node by its events",
                 MEETING_BOUND,
-                () -> explorer.get("/api/status"),
+                () -> explorer.client().get("/api/status").toString(),
                 () -> {
                     int followed = 0;
-                    for (var node : explorer.json("/api/nodes")) {
+                    for (var node : explorer.client().get("/api/nodes")) {
                         followed += node.path("followedBy").asText().equals("events") ? 1 : 0;
                     }
                     return followed == nodes;

@@ -1,7 +1,7 @@
 package dev.rensa.bench.load;
 
-import dev.rensa.network.client.NodeClient;
-import dev.rensa.network.client.RefusedException;
+import dev.rensa.client.rest.NodeClient;
+import dev.rensa.client.rest.RefusedException;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.transaction.Transaction;
 import java.time.Duration;

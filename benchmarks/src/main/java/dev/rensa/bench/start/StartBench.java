@@ -2,6 +2,7 @@ package dev.rensa.bench.start;
 
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.client.training.TrainingLoad;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
@@ -9,7 +10,6 @@ import dev.rensa.network.cluster.LocalService;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.Packaging;
 import dev.rensa.network.cluster.ServiceProcess;
-import dev.rensa.network.training.TrainingLoad;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,27 +6,19 @@ import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.rensa.fixture.InstalledChromium;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A real browser that is already installed, and what it complained of. Pages must not ask any host but their own. */
 final class Browser implements AutoCloseable {
-
-    /** Debian's, or the one that the environment names. */
-    static final Path CHROMIUM =
-            Path.of(Objects.requireNonNullElse(System.getenv("RENSA_CHROMIUM"), "/usr/bin/chromium"));
 
     /** Where the pictures go; people look at them. */
     private static final Path PICTURES = Path.of("target", "screenshots");
@@ -45,8 +37,7 @@ final class Browser implements AutoCloseable {
 
     private static @Nullable Browser common;
 
-    private final Playwright playwright;
-    private final com.microsoft.playwright.Browser browser;
+    private final InstalledChromium chromium = new InstalledChromium();
     private final String home;
     private final List<String> complaints = new CopyOnWriteArrayList<>();
     private final BrowserContext reader;
@@ -54,20 +45,6 @@ final class Browser implements AutoCloseable {
     private Browser(String home) {
         this.home = home;
         PlaywrightAssertions.setDefaultAssertionTimeout(WAIT_MILLIS);
-        this.playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        this.browser = playwright
-                .chromium()
-                .launch(new BrowserType.LaunchOptions()
-                        .setExecutablePath(CHROMIUM)
-                        .setArgs(List.of(
-                                "--headless",
-                                "--no-sandbox",
-                                "--disable-gpu",
-                                "--disable-background-networking",
-                                "--disable-component-update",
-                                "--disable-sync",
-                                "--no-first-run")));
         this.reader = context(atDesk("en", ColorScheme.LIGHT));
     }
 
@@ -79,10 +56,6 @@ final class Browser implements AutoCloseable {
             common = started;
         }
         return common;
-    }
-
-    static boolean isInstalled() {
-        return Files.isExecutable(CHROMIUM);
     }
 
     /** One more page of the reader at a desk, whose browser has what pages load already. */
@@ -120,7 +93,7 @@ final class Browser implements AutoCloseable {
     }
 
     private BrowserContext context(com.microsoft.playwright.Browser.NewContextOptions options) {
-        BrowserContext context = browser.newContext(options.setBaseURL(home));
+        BrowserContext context = chromium.browser().newContext(options.setBaseURL(home));
         context.setDefaultTimeout(WAIT_MILLIS);
         context.onConsoleMessage(message -> {
             if (message.type().equals("error") || message.type().equals("warning")) {
@@ -140,7 +113,7 @@ final class Browser implements AutoCloseable {
     /** Closes what is open; readers but the first one leave. */
     void closePages() {
         List.copyOf(reader.pages()).forEach(Page::close);
-        browser.contexts().stream()
+        chromium.browser().contexts().stream()
                 .filter(context -> !context.equals(reader))
                 .toList()
                 .forEach(BrowserContext::close);
@@ -202,7 +175,7 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        browser.close();
-        playwright.close();
+        chromium.browser().close();
+        chromium.close();
     }
 }

@@ -9,7 +9,6 @@ import io.restassured.RestAssured;
 import java.util.List;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
@@ -27,10 +26,6 @@ abstract class BrowserStories {
 
     @BeforeEach
     void openTheBrowser() {
-        Assumptions.assumeTrue(
-                Browser.isInstalled(),
-                Browser.CHROMIUM
-                        + " is missing (Debian: apt install chromium): the pages are not tested in a browser.");
         browser = Browser.shared(home.replaceAll("/$", ""));
         // A test that failed half-way may have left them apart, or silent.
         everyNode("/test/start");

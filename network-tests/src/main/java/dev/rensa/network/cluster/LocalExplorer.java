@@ -1,6 +1,6 @@
 package dev.rensa.network.cluster;
 
-import dev.rensa.network.client.ExplorerClient;
+import dev.rensa.client.rest.ExplorerClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,18 +29,21 @@ public final class LocalExplorer implements LocalService, AutoCloseable {
      * @param settings system properties of its own
      */
     public LocalExplorer(LocalNetwork network, String name, Map<String, String> settings) {
+        this(network.directory(), network.nodes().stream().map(LocalNode::url).toList(), name, settings);
+    }
+
+    /** The same for any nodes. Its data and its log lie in the directory. */
+    public LocalExplorer(Path directory, List<URI> nodes, String name, Map<String, String> settings) {
         List<Integer> ports = LocalPorts.free(2);
         this.name = name;
         this.managementPort = ports.getLast();
-        this.log = network.directory().resolve(name + ".log");
+        this.log = directory.resolve(name + ".log");
         this.url = URI.create("http://127.0.0.1:" + ports.getFirst());
         this.client = new ExplorerClient(url);
         this.settings = new HashMap<>(settings);
         this.settings.put(
-                "rensa.explorer.nodes",
-                network.nodes().stream().map(node -> node.url().toString()).collect(Collectors.joining(",")));
-        this.settings.put(
-                "rensa.explorer.data-dir", network.directory().resolve(name).toString());
+                "rensa.explorer.nodes", nodes.stream().map(URI::toString).collect(Collectors.joining(",")));
+        this.settings.put("rensa.explorer.data-dir", directory.resolve(name).toString());
         this.settings.put("quarkus.http.port", ports.getFirst().toString());
         this.settings.put("quarkus.management.port", ports.getLast().toString());
     }

@@ -2,12 +2,10 @@ package dev.rensa.network.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.client.rest.JsonClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,15 +25,10 @@ record DescribedService(String name, URI url, Path document) {
     /** Saves the document that the service publishes. */
     static DescribedService read(String name, URI url, Path folder) {
         Path document = folder.resolve(name + ".json");
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(url.resolve("/q/openapi?format=json"))
-                    .build();
-            http.send(request, BodyHandlers.ofFile(document));
+        try {
+            Files.write(document, new JsonClient(url).getBytes("/q/openapi?format=json", "application/json"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
         }
         return new DescribedService(name, url, document);
     }

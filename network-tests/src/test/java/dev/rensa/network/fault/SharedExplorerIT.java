@@ -3,6 +3,7 @@ package dev.rensa.network.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalExplorer;
@@ -54,8 +55,7 @@ class SharedExplorerIT {
 
     @Test
     void shouldGoOnWhateverEnds() throws Exception {
-        try (LocalPostgres postgres =
-                        LocalPostgres.at(directory.resolve("postgres").resolve("data"));
+        try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = new LocalNetwork(directory, 1, genesis, Map.of("rensa.mining.mode", "manual"));
                 LocalExplorer one = explorer(network, "explorer-1", postgres);
                 LocalExplorer other = explorer(network, "explorer-2", postgres)) {
@@ -101,12 +101,12 @@ class SharedExplorerIT {
         }
     }
 
-    private static String holder(LocalPostgres postgres) throws SQLException {
+    private static String holder(PostgresServer postgres) throws SQLException {
         return postgres.rows("SELECT holder FROM index_writer");
     }
 
-    private static LocalExplorer explorer(LocalNetwork network, String name, LocalPostgres postgres) {
-        Map<String, String> settings = new HashMap<>(postgres.explorerSettings());
+    private static LocalExplorer explorer(LocalNetwork network, String name, PostgresServer postgres) {
+        Map<String, String> settings = new HashMap<>(postgres.settings("explorer"));
         settings.put("rensa.explorer.lease", LEASE.toMillis() + "ms");
         return new LocalExplorer(network, name, settings);
     }
@@ -139,7 +139,7 @@ class SharedExplorerIT {
                 + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
     }
 
-    private static void assertEqualsOneBuiltFromNothing(LocalPostgres postgres, LocalExplorer explorer, LocalNode node)
+    private static void assertEqualsOneBuiltFromNothing(PostgresServer postgres, LocalExplorer explorer, LocalNode node)
             throws SQLException {
         String kept = index(postgres);
         assertThat(kept.lines().count()).isGreaterThan(TRANSFERS + FIRST_BLOCKS);
@@ -153,7 +153,7 @@ class SharedExplorerIT {
         assertThat(index(postgres)).isEqualTo(kept);
     }
 
-    private static String row(LocalPostgres postgres) {
+    private static String row(PostgresServer postgres) {
         try {
             return postgres.rows("SELECT xmin FROM block WHERE height = 0");
         } catch (SQLException e) {
@@ -161,7 +161,7 @@ class SharedExplorerIT {
         }
     }
 
-    private static String index(LocalPostgres postgres) throws SQLException {
+    private static String index(PostgresServer postgres) throws SQLException {
         return postgres.rows("SELECT * FROM index_cursor ORDER BY id")
                 + postgres.rows("SELECT * FROM block ORDER BY height")
                 + postgres.rows("SELECT * FROM transfer ORDER BY place")

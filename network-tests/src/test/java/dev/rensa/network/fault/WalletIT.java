@@ -2,8 +2,9 @@ package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.network.client.WalletClient.TransferView;
-import dev.rensa.network.client.WalletClient.WalletAccount;
+import dev.rensa.client.rest.WalletClient.TransferView;
+import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -58,11 +59,10 @@ class WalletIT {
 
     @Test
     void shouldMakeEveryAcceptedTransferFinalOnceThoughEverythingIsKilled() throws Exception {
-        try (LocalPostgres postgres =
-                        LocalPostgres.at(directory.resolve("postgres").resolve("data"));
+        try (PostgresServer postgres = PostgresServer.durable();
                 LocalNetwork network = new LocalNetwork(directory, 2, genesis, Map.of());
                 LocalWallet onFile = new LocalWallet(network, "wallet", WALLET_SETTINGS);
-                LocalWallet onServer = new LocalWallet(network, "wallet-postgresql", with(postgres.walletSettings()))) {
+                LocalWallet onServer = new LocalWallet(network, "wallet-postgresql", settings(postgres))) {
             onFile.start();
             onServer.start();
             network.start(2);
@@ -104,7 +104,7 @@ class WalletIT {
         node.awaitReady();
     }
 
-    private static void killDatabaseAndWallet(LocalPostgres postgres, LocalWallet wallet, Payments payments)
+    private static void killDatabaseAndWallet(PostgresServer postgres, LocalWallet wallet, Payments payments)
             throws Exception {
         payments.awaitAccepted(AT_ONCE / 4);
         postgres.killAndRestart();
@@ -188,9 +188,10 @@ class WalletIT {
         return states.toString();
     }
 
-    private static Map<String, String> with(Map<String, String> settings) {
+    private static Map<String, String> settings(PostgresServer postgres) {
         Map<String, String> all = new HashMap<>(WALLET_SETTINGS);
-        all.putAll(settings);
+        all.putAll(postgres.settings("wallet"));
+        all.put("rensa.wallet.lease", "2s");
         return all;
     }
 

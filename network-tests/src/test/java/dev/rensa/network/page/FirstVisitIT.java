@@ -7,7 +7,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
-import dev.rensa.network.client.NodeClient;
+import dev.rensa.client.rest.NodeClient;
+import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -19,10 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,16 +64,14 @@ class FirstVisitIT {
 
     @Test
     void shouldLeadFromTestCoinsToAPaymentThatVanishes() {
-        Optional<Path> installed = InstalledBrowser.find();
-        Assumptions.assumeTrue(
-                installed.isPresent(), "no Chromium is installed (apt install chromium, or set RENSA_CHROMIUM)");
+        InstalledChromium.assumePresent();
         try (LocalNetwork network = new LocalNetwork(directory, 2, DevelopmentGenesis.get(), NODES);
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of());
                 LocalWallet wallet = new LocalWallet(
                         network,
                         "wallet",
                         Map.of("rensa.wallet.explorer-url", explorer.url().toString()));
-                InstalledBrowser browser = new InstalledBrowser(installed.orElseThrow(), wallet.url())) {
+                InstalledBrowser browser = new InstalledBrowser(wallet.url())) {
             network.start(2);
             explorer.linkTo(wallet);
             explorer.start();

@@ -5,8 +5,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.rensa.network.client.NodeClient;
-import dev.rensa.network.client.WalletClient.WalletAccount;
+import dev.rensa.client.rest.NodeClient;
+import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
@@ -18,9 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,10 +37,7 @@ class WalletPageIT {
 
     @Test
     void shouldLeadFromFreshWordsToAPaymentThatArrives() {
-        Optional<Path> installed = InstalledBrowser.find();
-        Assumptions.assumeTrue(
-                installed.isPresent(),
-                "no Chromium is installed (Debian: apt install chromium, or set RENSA_CHROMIUM): the page is not used");
+        InstalledChromium.assumePresent();
         Genesis genesis = TestGenesis.of("page", EXPECTED_HASHES, Block.MAX_TRANSACTION_BYTES / 8, List.of());
         try (LocalNetwork network = new LocalNetwork(directory, 2, genesis, NODES);
                 LocalWallet wallet = new LocalWallet(network, "wallet", WALLET)) {
@@ -49,7 +45,7 @@ class WalletPageIT {
             network.start(2);
             wallet.awaitReady();
             WalletAccount guest = wallet.client().create("Guest");
-            try (InstalledBrowser browser = new InstalledBrowser(installed.orElseThrow(), wallet.url())) {
+            try (InstalledBrowser browser = new InstalledBrowser(wallet.url())) {
                 Page page = browser.page();
                 String address = makeWallet(page);
                 earn(page, network.nodes().getFirst().client(), address);

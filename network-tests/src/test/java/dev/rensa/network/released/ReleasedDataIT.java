@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.network.client.WalletClient.WalletAccount;
+import dev.rensa.client.local.RensaScript;
+import dev.rensa.client.rest.WalletClient.WalletAccount;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
-import dev.rensa.network.process.RensaScript;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;

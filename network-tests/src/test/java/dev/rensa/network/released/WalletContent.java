@@ -4,15 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rensa.client.rest.JsonClient;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,11 +17,10 @@ final class WalletContent {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BOUNDARY = "form-boundary";
 
-    private final HttpClient http = HttpClient.newHttpClient();
-    private final URI wallet;
+    private final JsonClient wallet;
 
     WalletContent(URI wallet) {
-        this.wallet = wallet;
+        this.wallet = new JsonClient(wallet);
     }
 
     /** Each wallet with its balance and how many payments it made and received. */
@@ -73,9 +66,7 @@ final class WalletContent {
                 ""));
         form.writeBytes(backup);
         form.writeBytes(lines("", "--" + BOUNDARY + "--", ""));
-        send(HttpRequest.newBuilder(wallet.resolve("/restore"))
-                .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
-                .POST(BodyPublishers.ofByteArray(form.toByteArray())));
+        wallet.postBytes("/restore", form.toByteArray(), "multipart/form-data; boundary=" + BOUNDARY, JsonNode.class);
     }
 
     private ArrayNode pages(String path, String field) {
@@ -90,22 +81,7 @@ final class WalletContent {
     }
 
     private JsonNode get(String path) {
-        return send(HttpRequest.newBuilder(wallet.resolve(path)));
-    }
-
-    private JsonNode send(HttpRequest.Builder request) {
-        try {
-            HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
-            if (response.statusCode() != 200) {
-                throw new AssertionError(response + ": " + new String(response.body(), StandardCharsets.UTF_8));
-            }
-            return JSON.readTree(response.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return wallet.get(path, JsonNode.class);
     }
 
     private static byte[] lines(String... lines) {

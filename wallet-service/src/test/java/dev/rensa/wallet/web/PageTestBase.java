@@ -11,13 +11,10 @@ import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.http.TestHTTPResource;
 import java.net.URI;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
@@ -38,12 +35,8 @@ abstract class PageTestBase {
 
     @BeforeEach
     void startBrowser() {
-        Optional<Path> installed = Chromium.installed();
-        Assumptions.assumeTrue(
-                installed.isPresent(),
-                "no Chromium is installed (Debian: apt install chromium, or set RENSA_CHROMIUM): the page is not tested");
         if (browser == null) {
-            browser = new Chromium(installed.orElseThrow(), home);
+            browser = new Chromium(home);
         }
         WalletSteps.awaitNodes();
     }

@@ -1,5 +1,0 @@
-/// The load under which the services record their AOT caches.
-@NullMarked
-package dev.rensa.network.training;
-
-import org.jspecify.annotations.NullMarked;
