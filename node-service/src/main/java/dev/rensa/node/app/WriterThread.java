@@ -1,8 +1,8 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.chain.StorageException;
-import dev.rensa.node.peer.RateLimitedLog;
 import dev.rensa.node.peer.Timers;
+import dev.rensa.service.limit.RateLimitedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

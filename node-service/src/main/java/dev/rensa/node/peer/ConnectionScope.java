@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.verdict.Fault;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.limit.RateLimitedLog;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.security.SecureRandom;

@@ -2,6 +2,7 @@ package dev.rensa.node.peer;
 
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.limit.RateLimitedLog;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

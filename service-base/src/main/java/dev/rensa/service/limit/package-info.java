@@ -1,4 +1,4 @@
-/// Rates and paces, as arithmetic over times that are passed in.
+/// Limits on rates and paces.
 @NullMarked
 package dev.rensa.service.limit;
 

@@ -1,12 +1,12 @@
-package dev.rensa.node.peer;
+package dev.rensa.service.limit;
 
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log for events that peers can trigger. It writes a limited number of lines per minute and the rest at debug level.
- * The next line reports how many were suppressed. Thread-safe.
+ * A log for events that peers or clients can trigger. It writes a limited number of lines per minute and the rest at
+ * debug level. The next line reports how many were suppressed. Thread-safe.
  */
 public final class RateLimitedLog {
 
