@@ -2,6 +2,7 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Effect;
 
 /** One thing that changed, or might have changed, an account's balance. */
 public sealed interface AccountEntry {
@@ -38,12 +39,7 @@ public sealed interface AccountEntry {
 
         @Override
         public long changeOf(PublicKey key) {
-            long amount = mined.transaction().amount().mon();
-            long received = mined.transaction().recipient().equals(key) ? amount : 0;
-            long sent = mined.transaction().sender().equals(key)
-                    ? amount + mined.transaction().fee().mon()
-                    : 0;
-            return received - sent;
+            return Effect.changeMon(mined.transaction(), key);
         }
     }
 

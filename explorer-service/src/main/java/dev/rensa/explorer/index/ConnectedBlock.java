@@ -1,6 +1,7 @@
 package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.work.Work;
 
@@ -12,10 +13,8 @@ import dev.rensa.protocol.work.Work;
  */
 public record ConnectedBlock(Block block, Work work, Amount subsidy) {
 
-    /** Sum of the transactions' fees in mon. */
-    public long feesMon() {
-        return block.transactions().stream()
-                .mapToLong(transaction -> transaction.fee().mon())
-                .reduce(0, Math::addExact);
+    /** What its miner receives. */
+    public Effect.Credit reward() {
+        return Effect.reward(block, subsidy);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.transaction.Transaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -61,17 +62,21 @@ final class AccountChanges {
      * because it is the difference of two balances.
      */
     void transfer(Transaction transaction) {
-        long amount = transaction.amount().mon();
-        long fee = transaction.fee().mon();
-        long[] from = of(transaction.sender());
-        from[BALANCE] -= amount + fee;
-        from[SENT_COUNT]++;
-        add(from, SENT, amount);
-        add(from, FEES, fee);
-        long[] to = of(transaction.recipient());
-        to[BALANCE] += amount;
-        to[RECEIVED_COUNT]++;
-        add(to, RECEIVED, amount);
+        for (Effect effect : Effect.of(transaction)) {
+            long[] account = of(effect.account());
+            account[BALANCE] += effect.changeMon();
+            switch (effect) {
+                case Effect.Debit debit -> {
+                    account[SENT_COUNT]++;
+                    add(account, SENT, debit.amount().mon());
+                    add(account, FEES, debit.fee().mon());
+                }
+                case Effect.Credit credit -> {
+                    account[RECEIVED_COUNT]++;
+                    add(account, RECEIVED, credit.amount().mon());
+                }
+            }
+        }
     }
 
     void mined(PublicKey miner, long reward) {

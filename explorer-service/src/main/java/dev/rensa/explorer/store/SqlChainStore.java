@@ -9,6 +9,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
@@ -108,9 +109,8 @@ public final class SqlChainStore implements ChainStore {
     }
 
     private static void sum(ConnectedBlock connected, AccountChanges changes) {
-        changes.mined(
-                connected.block().header().miner(),
-                Math.addExact(connected.subsidy().mon(), connected.feesMon()));
+        Effect.Credit reward = connected.reward();
+        changes.mined(reward.account(), reward.changeMon());
         connected.block().transactions().forEach(changes::transfer);
     }
 
@@ -164,7 +164,7 @@ public final class SqlChainStore implements ChainStore {
                 insert.setBytes(5, header.miner().toBytes());
                 insert.setBytes(6, connected.work().toBytes());
                 insert.setLong(7, connected.subsidy().mon());
-                insert.setLong(8, connected.feesMon());
+                insert.setLong(8, connected.block().fees().mon());
                 insert.setInt(9, connected.block().size());
                 insert.setInt(10, connected.block().transactions().size());
                 insert.addBatch();

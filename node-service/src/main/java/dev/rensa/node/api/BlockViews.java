@@ -8,7 +8,6 @@ import dev.rensa.protocol.api.HeadersPage.HeaderView;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
-import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -46,10 +45,7 @@ class BlockViews {
                 canonical,
                 confirmations,
                 chain.genesis().subsidyAt(block.height()).mon(),
-                block.transactions().stream()
-                        .map(Transaction::fee)
-                        .reduce(Amount.ZERO, Amount::plus)
-                        .mon(),
+                block.fees().mon(),
                 block.size(),
                 block.transactions().size(),
                 transactions(block, canonical, confirmations, prefix),

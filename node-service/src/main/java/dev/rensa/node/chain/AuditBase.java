@@ -73,7 +73,7 @@ final class AuditBase {
         restoreAccounts(checkpoint);
         BitSet all = new BitSet(BucketRoots.BUCKETS);
         all.set(0, BucketRoots.BUCKETS);
-        BucketRoots roots = BucketRoots.EMPTY.with(StoredAccounts.roots(scratch, all));
+        BucketRoots roots = BucketRoots.EMPTY.with(StoredEntries.roots(scratch, all));
         HeaderRecord committing = committing(checkpoint);
         if (committing == null || !roots.stateRoot().equals(rootOf(committing))) {
             throw new StorageException(
@@ -84,7 +84,7 @@ final class AuditBase {
         for (int first = 0; first < BucketRoots.BUCKETS; first += BUCKETS_PER_BATCH) {
             List<StateBucket> buckets = new ArrayList<>();
             for (int bucket = first; bucket < first + BUCKETS_PER_BATCH; bucket++) {
-                buckets.add(StoredAccounts.bucket(scratch, bucket));
+                buckets.add(StoredEntries.bucket(scratch, bucket));
             }
             imports.store(first, buckets);
         }
@@ -160,14 +160,7 @@ final class AuditBase {
             throw new StorageException("block " + height + " cannot be undone: its undo record is missing");
         }
         StorageBatch batch = new StorageBatch();
-        for (Records.Prior prior : Records.decodeUndo(undo)) {
-            byte[] key = prior.key().toBytes();
-            if (prior.account().isEmpty()) {
-                batch.delete(Column.ACCOUNTS, key);
-            } else {
-                batch.put(Column.ACCOUNTS, key, Records.encode(prior.account()));
-            }
-        }
+        StoredEntries.stage(Records.decodeUndo(undo), batch);
         return batch;
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
@@ -89,7 +90,7 @@ final class BodyRules {
     }
 
     private Optional<Rejection> check(Transaction transaction, int index, long height) {
-        // Rule: the transaction is made for this network.
+        // R-T2: the transaction is made for this network.
         if (transaction.networkId() != networkId) {
             return invalid(
                     index,
@@ -97,7 +98,7 @@ final class BodyRules {
                     RejectionReason.WRONG_NETWORK,
                     "it has network id %08x, this network has %08x".formatted(transaction.networkId(), networkId));
         }
-        // Rule: it is not mined above validUntil.
+        // R-T6: it is not mined above validUntil.
         if (transaction.isExpiredAt(height)) {
             return invalid(
                     index,
@@ -105,7 +106,7 @@ final class BodyRules {
                     RejectionReason.EXPIRED,
                     "it is valid until height " + transaction.validUntil() + ", the block has height " + height);
         }
-        // Rule: it pays the genesis' minimum fee.
+        // R-T5: it pays the genesis' minimum fee.
         if (transaction.fee().isLessThan(genesis.minimumFee())) {
             return invalid(
                     index,
@@ -116,14 +117,8 @@ final class BodyRules {
         return Optional.empty();
     }
 
-    /**
-     * An invalid transaction in a block is always the miner's fault. The block's reason is therefore always the same,
-     * and the message includes the transaction's reason.
-     */
-    static Optional<Rejection> invalid(int index, Transaction transaction, RejectionReason why, String detail) {
-        return rejected(
-                RejectionReason.INVALID_TRANSACTION,
-                "transaction " + index + " (" + transaction.id() + ") is rejected as " + why.code() + ": " + detail);
+    private static Optional<Rejection> invalid(int index, Transaction transaction, RejectionReason why, String detail) {
+        return Optional.of(StateTransition.invalidTransaction(index, transaction, new Rejection(why, detail)));
     }
 
     static Optional<Rejection> rejected(RejectionReason reason, String detail) {

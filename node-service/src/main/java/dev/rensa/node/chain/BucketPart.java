@@ -9,4 +9,4 @@ import java.util.List;
  *
  * @param roots of all its parts
  */
-public record BucketPart(StateBucket accounts, List<Hash> roots) {}
+public record BucketPart(StateBucket entries, List<Hash> roots) {}

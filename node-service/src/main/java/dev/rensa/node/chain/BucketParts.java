@@ -4,7 +4,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.state.AccountProof;
-import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,30 +17,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param firstKeys the first key of each part
  * @param roots in the same order
- * @param accounts in all parts together
+ * @param entries in all parts together
  */
-record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int accounts) {
+record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int entries) {
 
     /** Reads a whole bucket, one part of it in memory at a time. */
     static BucketParts of(StorageReader reader, int bucket) {
         List<byte[]> firstKeys = new ArrayList<>();
         List<Hash> roots = new ArrayList<>();
-        List<byte[]> leaves = new ArrayList<>(StateBucket.PART_ACCOUNTS);
-        StoredAccounts.scanLeaves(reader, bucket, (key, leaf) -> {
+        List<byte[]> leaves = new ArrayList<>(StateBucket.PART_ENTRIES);
+        StoredEntries.scanLeaves(reader, bucket, (key, leaf) -> {
             if (leaves.isEmpty()) {
                 firstKeys.add(key);
             }
             leaves.add(leaf);
-            if (leaves.size() == StateBucket.PART_ACCOUNTS) {
+            if (leaves.size() == StateBucket.PART_ENTRIES) {
                 roots.add(MerkleTree.rootOfBytes(leaves));
                 leaves.clear();
             }
         });
-        int accounts = roots.size() * StateBucket.PART_ACCOUNTS + leaves.size();
+        int entries = roots.size() * StateBucket.PART_ENTRIES + leaves.size();
         if (!leaves.isEmpty()) {
             roots.add(MerkleTree.rootOfBytes(leaves));
         }
-        return new BucketParts(firstKeys, roots, accounts);
+        return new BucketParts(firstKeys, roots, entries);
     }
 
     /** The proof that an account exists, if it does; only its part is read. */
@@ -50,19 +50,17 @@ record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int accounts) {
         while (part > 0 && Arrays.compareUnsigned(from(part), wanted) > 0) {
             part--;
         }
-        AccountState absent = AccountState.absent(key);
-        StateBucket bucket = StoredAccounts.range(reader, from(part), until(part, absent.bucket()));
-        List<AccountState> inPart = bucket.accounts();
-        int before = part * StateBucket.PART_ACCOUNTS;
+        StateBucket bucket = StoredEntries.range(reader, from(part), until(part, BucketRoots.bucketOf(key)));
+        int before = part * StateBucket.PART_ENTRIES;
         return bucket.find(key)
                 .map(account -> new AccountProof.Present(
                         account,
                         MerkleTree.proveInPart(
-                                inPart.stream().map(AccountState::toBytes).toList(),
-                                before + inPart.indexOf(account),
-                                accounts,
+                                bucket.leaves(),
+                                before + bucket.entries().indexOf(account),
+                                entries,
                                 roots,
-                                StateBucket.PART_ACCOUNTS),
+                                StateBucket.PART_ENTRIES),
                         statePath));
     }
 
@@ -76,6 +74,6 @@ record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int accounts) {
 
     /** The first key after a part. */
     byte @Nullable [] until(int part, int bucket) {
-        return part + 1 < count() ? firstKeys.get(part + 1) : StoredAccounts.endOf(bucket + 1);
+        return part + 1 < count() ? firstKeys.get(part + 1) : StoredEntries.endOf(bucket + 1);
     }
 }

@@ -6,6 +6,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
@@ -372,8 +374,8 @@ public final class Chain implements ChainView {
     }
 
     @Override
-    public Account account(PublicKey key) {
-        return ledger.account(key);
+    public StateEntry entry(StateKey key) {
+        return ledger.state().entry(key);
     }
 
     @Override

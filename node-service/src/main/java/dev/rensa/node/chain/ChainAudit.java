@@ -4,6 +4,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -201,7 +202,7 @@ public final class ChainAudit {
         }
     }
 
-    private static Set<Records.Prior> entries(byte @Nullable [] undo) {
+    private static Set<StateEntry> entries(byte @Nullable [] undo) {
         return undo == null ? Set.of() : new HashSet<>(Records.decodeUndo(undo));
     }
 
@@ -236,7 +237,7 @@ public final class ChainAudit {
         BitSet settled = new BitSet(BucketRoots.BUCKETS);
         settled.set(0, BucketRoots.BUCKETS);
         settled.andNot(stored.touched());
-        StoredAccounts.roots(audited, settled).forEach((bucket, root) -> {
+        StoredEntries.roots(audited, settled).forEach((bucket, root) -> {
             if (!stored.roots().bucket(bucket).equals(root)) {
                 throw new StorageException("the table of bucket roots does not match the accounts: the root of bucket "
                         + bucket + " is different");

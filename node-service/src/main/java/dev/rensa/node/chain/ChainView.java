@@ -6,11 +6,16 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateReader;
 import java.util.List;
 import java.util.Optional;
 
-/** Read access to the ledger from any thread. Each result is consistent, but the head may move between two calls. */
-public interface ChainView {
+/**
+ * Read access to the ledger from any thread. The state is that at the head. Each result is consistent, but the head may
+ * move between two calls.
+ */
+public interface ChainView extends StateReader {
 
     Genesis genesis();
 
@@ -38,9 +43,6 @@ public interface ChainView {
 
     /** The position of a transaction on the canonical chain. */
     Optional<TransactionPosition> position(TransactionId id);
-
-    /** State of an account at the head; {@link Account#EMPTY} for one never seen. */
-    Account account(PublicKey key);
 
     /** An account and the head that it was read at, from the same state. */
     AccountAtHead accountAtHead(PublicKey key);
@@ -101,5 +103,5 @@ public interface ChainView {
     /**
      * An account with the head it was read at.
      */
-    record AccountAtHead(Account account, ChainHead head) {}
+    record AccountAtHead(AccountState account, ChainHead head) {}
 }

@@ -25,7 +25,7 @@ public final class CheckpointState {
     /**
      * Maximum number of accounts in a proof of absence: 1.5 MiB of text. Only a deliberately filled bucket has more.
      */
-    public static final int MAX_SHOWN = StateBucket.PART_ACCOUNTS;
+    public static final int MAX_SHOWN = StateBucket.PART_ENTRIES;
 
     private final BlockHash block;
     private final long height;
@@ -100,7 +100,7 @@ public final class CheckpointState {
                     return part >= parts.count()
                             ? Optional.<BucketPart>empty()
                             : Optional.of(new BucketPart(
-                                    StoredAccounts.range(reader, parts.from(part), parts.until(part, bucket)),
+                                    StoredEntries.range(reader, parts.from(part), parts.until(part, bucket)),
                                     parts.roots()));
                 })
                 .flatMap(found -> found);
@@ -112,7 +112,7 @@ public final class CheckpointState {
                 return Optional.empty();
             }
         }
-        Optional<StateBucket> whole = StoredAccounts.wholeBucket(reader, bucket);
+        Optional<StateBucket> whole = StoredEntries.wholeBucket(reader, bucket);
         if (whole.isEmpty()) {
             synchronized (large) {
                 foundLarge.set(bucket);
@@ -155,12 +155,12 @@ public final class CheckpointState {
 
     private Proving proveInParts(StorageReader reader, PublicKey key, int bucket) {
         BucketParts parts = parts(reader, bucket);
-        return new Proving(parts.accounts(), parts.prove(reader, key, roots.path(bucket)));
+        return new Proving(parts.entries(), parts.prove(reader, key, roots.path(bucket)));
     }
 
     private Proving shown(PublicKey key, StateBucket bucket) {
         List<Hash> path = roots.path(BucketRoots.bucketOf(key));
-        return new Proving(bucket.accounts().size(), Optional.of(AccountProof.of(key, bucket, path)));
+        return new Proving(bucket.entries().size(), Optional.of(AccountProof.of(key, bucket, path)));
     }
 
     private <T> Optional<T> reading(Function<StorageReader, T> reading) {

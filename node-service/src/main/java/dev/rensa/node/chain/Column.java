@@ -16,9 +16,9 @@ public enum Column {
     CANONICAL("canonical"),
     /** Transaction id → height and index on the canonical chain. */
     POSITIONS("positions"),
-    /** Public key → balance and next nonce at the head. */
+    /** Key of a state entry → its value at the head. */
     ACCOUNTS("accounts"),
-    /** Canonical block hash → the accounts it changed, before it. */
+    /** Canonical block hash → the state entries it changed, before it. */
     UNDO("undo"),
     /** Bucket → Merkle root over its accounts; an empty value marks one that changed since. */
     BUCKETS("buckets"),

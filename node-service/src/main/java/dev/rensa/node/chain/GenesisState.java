@@ -4,7 +4,6 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.work.Work;
 import java.util.BitSet;
 import java.util.List;
@@ -71,18 +70,15 @@ final class GenesisState {
     private static void writeAllocations(List<Allocation> allocations, ChainStorage storage) {
         for (int first = 0, row = 0; first < allocations.size(); first += ALLOCATIONS_PER_BATCH, row++) {
             StorageBatch batch = new StorageBatch();
-            BitSet buckets = new BitSet(BucketRoots.BUCKETS);
             int end = Math.min(first + ALLOCATIONS_PER_BATCH, allocations.size());
-            for (Allocation allocation : allocations.subList(first, end)) {
-                batch.put(
-                        Column.ACCOUNTS,
-                        allocation.account().toBytes(),
-                        Records.encode(new Account(allocation.amount(), 0)));
-                buckets.set(BucketRoots.bucketOf(allocation.account()));
-            }
-            BucketTable.stageRow(row, buckets, batch);
+            BucketTable.stageRow(row, stageAllocations(allocations.subList(first, end), batch), batch);
             storage.commit(batch);
         }
+    }
+
+    /** Adds the accounts of allocations to a batch, and returns their buckets. */
+    static BitSet stageAllocations(List<Allocation> allocations, StorageBatch batch) {
+        return StoredEntries.stage(allocations.stream().map(Allocation::toState).toList(), batch);
     }
 
     private static StorageBatch block0Batch(Block block0) {

@@ -5,16 +5,19 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +43,7 @@ final class Ledger {
     private final ChainStorage storage;
     private final HeaderTree headers;
     private final StateRoots roots;
-    private final AccountStore accounts;
+    private final StateStore state;
     private final int maxReorganisationDepth;
     private volatile ChainHead head;
     private volatile long baseHeight;
@@ -62,7 +65,7 @@ final class Ledger {
         this.storage = storage;
         this.headers = headers;
         this.roots = new StateRoots(storage, work);
-        this.accounts = new AccountStore(storage, roots);
+        this.state = new StateStore(storage, roots);
         this.head = head.entry().asHead();
         byte[] base = storage.get(Column.META, BASE_KEY);
         this.baseHeight = base == null ? 0 : headers.require(BlockHash.of(base)).height();
@@ -102,7 +105,7 @@ final class Ledger {
 
     /** The stored accounts were replaced by those that the head has. */
     void accountsReplaced() {
-        accounts.forget();
+        state.forget();
     }
 
     /** Makes the block whose accounts were imported the head. */
@@ -110,7 +113,7 @@ final class Ledger {
         long before = version;
         version = before + 1;
         headers.commit(update);
-        accounts.forget();
+        state.forget();
         roots.restart(base.hash(), base.height(), imported);
         baseHeight = base.height();
         undoFrom = base.height() + 1;
@@ -123,20 +126,24 @@ final class Ledger {
         return hash == null ? null : BlockHash.of(hash);
     }
 
-    Account account(PublicKey key) {
-        return accounts.get(key);
+    /** The state at the head. */
+    StateReader state() {
+        return state;
     }
 
     ChainView.AccountAtHead accountAtHead(PublicKey key) {
         long before = version;
         if ((before & 1) == 0) {
-            Account account = accounts.get(key);
+            AccountState account = state.account(key);
             ChainHead at = head;
             if (version == before) {
                 return new ChainView.AccountAtHead(account, at);
             }
         }
-        return storage.read(reader -> new ChainView.AccountAtHead(AccountStore.get(reader, key), readHead(reader)));
+        return storage.read(reader -> {
+            StateReader stored = entry -> StoredEntries.get(reader, entry);
+            return new ChainView.AccountAtHead(stored.account(key), readHead(reader));
+        });
     }
 
     private static ChainHead readHead(StorageReader reader) {
@@ -193,11 +200,11 @@ final class Ledger {
     /** From any thread. */
     List<CommittedState> committedStates() {
         List<CommittedState> committed = new ArrayList<>();
-        for (CheckpointState state : roots.kept()) {
-            BlockHash committing = canonicalHash(state.height() + genesis.checkpointInterval());
+        for (CheckpointState kept : roots.kept()) {
+            BlockHash committing = canonicalHash(kept.height() + genesis.checkpointInterval());
             HeaderRecord record = committing == null ? null : headers.peek(committing);
-            if (record != null && state.block().equals(canonicalHash(state.height()))) {
-                committed.add(new CommittedState(state, record.header()));
+            if (record != null && kept.block().equals(canonicalHash(kept.height()))) {
+                committed.add(new CommittedState(kept, record.header()));
             }
         }
         return committed;
@@ -213,14 +220,8 @@ final class Ledger {
 
     /** Applies a block on top of the head, or says which rule it breaks and changes nothing. */
     Optional<Rejection> connect(HeaderRecord record, Block block) {
-        // R-H4: the state root commits to the accounts one interval earlier.
-        Optional<Rejection> wrongRoot = checkStateRoot(block);
-        if (wrongRoot.isPresent()) {
-            return wrongRoot;
-        }
-        BlockExecution execution = new BlockExecution(block, genesis.subsidyAt(block.height()));
-        accounts.load(execution.entries());
-        Optional<Rejection> rejection = execution.run();
+        StateOverlay changes = new StateOverlay(state);
+        Optional<Rejection> rejection = execute(block, changes);
         if (rejection.isPresent()) {
             return rejection;
         }
@@ -228,18 +229,23 @@ final class Ledger {
         update.replace(record.with(BlockState.CONNECTED, true));
         StorageBatch batch = update.batch();
         stagePositions(block, batch);
-        batch.put(Column.UNDO, block.hash().toBytes(), Records.encodeUndo(execution.before()))
+        batch.put(Column.UNDO, block.hash().toBytes(), Records.encodeUndo(changes.previous()))
                 .put(
                         Column.CANONICAL,
                         Records.height(block.height()),
                         block.hash().toBytes());
         long keptFrom = dropOldUndo(block.height(), batch);
-        moveHead(update, execution.after(), record);
+        moveHead(update, changes.changed(), record);
         undoFrom = keptFrom;
         requestStateRoot();
         return Optional.empty();
     }
 
+    private Optional<Rejection> execute(Block block, StateOverlay changes) {
+        return checkStateRoot(block).or(() -> StateTransition.apply(block, genesis.subsidyAt(block.height()), changes));
+    }
+
+    /** R-H4: the state root commits to the accounts one interval earlier. */
     private Optional<Rejection> checkStateRoot(Block block) {
         Hash stateRoot = nextStateRoot()
                 .orElseThrow(() -> new IllegalStateException("the block must wait until the state root is computed"));
@@ -254,11 +260,7 @@ final class Ledger {
 
     /** Says which rule a block on top of the head breaks, as {@link #connect} would, and changes nothing. */
     Optional<Rejection> tryOut(Block block) {
-        return checkStateRoot(block).or(() -> {
-            BlockExecution execution = new BlockExecution(block, genesis.subsidyAt(block.height()));
-            accounts.load(execution.entries());
-            return execution.run();
-        });
+        return execute(block, new StateOverlay(state));
     }
 
     /** Deletes a few undo records per block that no reorganisation can need, which limits their number. */
@@ -286,8 +288,7 @@ final class Ledger {
         if (undo == null || !block.hash().equals(hash)) {
             throw new StorageException("the store is damaged: block " + hash + " cannot be undone");
         }
-        Map<PublicKey, Account> restored = new HashMap<>();
-        Records.decodeUndo(undo).forEach(prior -> restored.put(prior.key(), prior.account()));
+        List<StateEntry> restored = Records.decodeUndo(undo);
         HeaderUpdate update = headers.update();
         StorageBatch batch = update.batch();
         block.transactions()
@@ -297,14 +298,14 @@ final class Ledger {
         moveHead(update, restored, headers.require(block.header().parent()));
     }
 
-    private void moveHead(HeaderUpdate update, Map<PublicKey, Account> changed, HeaderRecord newHead) {
+    private void moveHead(HeaderUpdate update, List<StateEntry> changed, HeaderRecord newHead) {
         StorageBatch batch = update.batch();
-        BitSet buckets = accounts.stage(changed, batch);
+        BitSet buckets = state.stage(changed, batch);
         batch.put(Column.META, HEAD_KEY, newHead.hash().toBytes());
         long before = version;
         version = before + 1;
         headers.commit(update);
-        accounts.stored(changed, buckets);
+        state.stored(changed, buckets);
         head = newHead.entry().asHead();
         version = before + 2;
     }

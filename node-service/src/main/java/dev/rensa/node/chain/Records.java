@@ -6,8 +6,8 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -23,19 +23,12 @@ final class Records {
     /** The value of a key whose presence is the only information. */
     static final byte[] PRESENT = new byte[0];
 
-    /** Bytes of an account: u64 balance, u64 next nonce. */
-    static final int ACCOUNT_BYTES = 16;
-
     /** Maximum number of bytes of a rejection's sentence that are stored. */
     private static final int MAX_DETAIL_BYTES = 512;
 
     private static final int HEADER_RECORD_BYTES = BlockHeader.BYTES + Work.LENGTH + 10;
-    private static final int UNDO_ENTRY_BYTES = PublicKey.LENGTH + ACCOUNT_BYTES;
 
     private Records() {}
-
-    /** An account before a block. */
-    record Prior(PublicKey key, Account account) {}
 
     /** A position on the canonical chain; the block is the canonical one at that height. */
     record Place(long height, int index) {}
@@ -52,9 +45,10 @@ final class Records {
         return new byte[] {(byte) (bucket >>> 8), (byte) bucket};
     }
 
-    /** The first key after an account's. */
-    static byte[] keyAfter(PublicKey account) {
-        return Arrays.copyOf(account.toBytes(), PublicKey.LENGTH + 1);
+    /** The first key after an entry's. */
+    static byte[] keyAfter(StateKey key) {
+        byte[] bytes = key.toBytes();
+        return Arrays.copyOf(bytes, bytes.length + 1);
     }
 
     static byte[] child(BlockHash parent, BlockHash child) {
@@ -84,21 +78,6 @@ final class Records {
         });
     }
 
-    static byte[] encode(Account account) {
-        return new ByteWriter(ACCOUNT_BYTES)
-                .writeU63(account.balance().mon())
-                .writeU63(account.nextNonce())
-                .toBytes();
-    }
-
-    static Account decodeAccount(byte[] bytes) {
-        return decode(bytes, Records::readAccount);
-    }
-
-    private static Account readAccount(ByteReader reader) {
-        return new Account(Amount.ofMon(reader.readU63()), reader.readU63());
-    }
-
     static byte[] encodeBody(Block block) {
         ByteWriter writer = new ByteWriter(block.size());
         Block.writeBody(writer, block.transactions());
@@ -120,23 +99,17 @@ final class Records {
         return decode(bytes, reader -> new Place(reader.readU63(), reader.readU31()));
     }
 
-    static byte[] encodeUndo(List<Prior> accounts) {
-        return new ByteWriter(Integer.BYTES + accounts.size() * UNDO_ENTRY_BYTES)
-                .writeList(
-                        accounts,
-                        (writer, prior) -> writer.writeFixed(prior.key())
-                                .writeU63(prior.account().balance().mon())
-                                .writeU63(prior.account().nextNonce()))
+    /** An undo record: the entries that a block changed, as they were before it. */
+    static byte[] encodeUndo(List<StateEntry> previous) {
+        return new ByteWriter(Integer.BYTES + previous.size() * StateEntry.MIN_BYTES)
+                .writeList(previous, (writer, entry) -> entry.write(writer))
                 .toBytes();
     }
 
-    static List<Prior> decodeUndo(byte[] bytes) {
+    static List<StateEntry> decodeUndo(byte[] bytes) {
         return decode(
                 bytes,
-                reader -> reader.readList(
-                        Integer.MAX_VALUE,
-                        UNDO_ENTRY_BYTES,
-                        r -> new Prior(r.readFixed(PublicKey.LENGTH, PublicKey::of), readAccount(r))));
+                reader -> reader.readList(Integer.MAX_VALUE, StateEntry.MIN_BYTES, StateEntry::readPossiblyEmpty));
     }
 
     static byte[] encode(Rejection rejection) {

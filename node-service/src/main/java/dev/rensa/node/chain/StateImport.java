@@ -3,11 +3,12 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
-import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,8 +33,8 @@ public final class StateImport {
     /** Rows of the canonical chain that one step of {@link #prepare} writes. */
     private static final int HEIGHTS_PER_STEP = 5_000;
 
-    /** Greater than the key of any account. */
-    private static final byte[] AFTER_ALL_KEYS = new byte[PublicKey.LENGTH + 1];
+    /** Greater than the key of any entry. */
+    private static final byte[] AFTER_ALL_KEYS = new byte[StateEntry.MAX_KEY_BYTES + 1];
 
     static {
         Arrays.fill(AFTER_ALL_KEYS, (byte) 0xff);
@@ -133,10 +134,10 @@ public final class StateImport {
             StorageBatch batch = new StorageBatch();
             BitSet after = done();
             int end = first + buckets.size();
-            List<AccountState> accounts = buckets.stream()
-                    .flatMap(bucket -> bucket.accounts().stream())
+            List<StateEntry> entries = buckets.stream()
+                    .flatMap(bucket -> bucket.entries().stream())
                     .toList();
-            stageAccounts(accounts, Records.bucket(first), StoredAccounts.endOf(end), batch);
+            stageRange(entries, Records.bucket(first), StoredEntries.endOf(end), batch);
             after.set(first, end);
             stageProgress(requireTarget(), after, batch);
             storage.commit(batch);
@@ -150,14 +151,14 @@ public final class StateImport {
      *
      * @param after the last key of the part before, null for the first part
      */
-    public void storePart(int bucket, @Nullable PublicKey after, StateBucket part, boolean last) {
+    public void storePart(int bucket, @Nullable StateKey after, StateBucket part, boolean last) {
         guard.writing(() -> {
             StorageBatch batch = new StorageBatch();
-            PublicKey end = part.accounts().getLast().key();
-            stageAccounts(
-                    part.accounts(),
+            StateKey end = part.entries().getLast().stateKey();
+            stageRange(
+                    part.entries(),
                     after == null ? Records.bucket(bucket) : Records.keyAfter(after),
-                    last ? StoredAccounts.endOf(bucket + 1) : Records.keyAfter(end),
+                    last ? StoredEntries.endOf(bucket + 1) : Records.keyAfter(end),
                     batch);
             BitSet here = done();
             here.set(bucket, last);
@@ -169,32 +170,25 @@ public final class StateImport {
     }
 
     /**
-     * Replaces the accounts in a key range with the given accounts of that range. The cost does not depend on how many
-     * are replaced.
+     * Replaces the entries in a key range with the given entries of that range. The cost does not depend on how many are
+     * replaced.
      */
-    private void stageAccounts(List<AccountState> accounts, byte[] from, byte @Nullable [] until, StorageBatch batch) {
-        Set<PublicKey> kept = new HashSet<>();
-        accounts.forEach(account -> kept.add(account.key()));
+    private void stageRange(List<StateEntry> entries, byte[] from, byte @Nullable [] until, StorageBatch batch) {
+        Set<ByteBuffer> kept = new HashSet<>();
+        entries.forEach(entry -> kept.add(ByteBuffer.wrap(entry.stateKey().toBytes())));
         if (holdsOthers(kept, from, until)) {
             batch.deleteRange(Column.ACCOUNTS, from, until == null ? AFTER_ALL_KEYS : until);
         }
-        accounts.forEach(account -> stageAccount(account, batch));
+        StoredEntries.stage(entries, batch);
     }
 
-    private boolean holdsOthers(Set<PublicKey> kept, byte[] from, byte @Nullable [] until) {
+    private boolean holdsOthers(Set<ByteBuffer> kept, byte[] from, byte @Nullable [] until) {
         boolean[] found = {false};
         storage.scanWhile(Column.ACCOUNTS, from, until, (key, value) -> {
-            found[0] = !kept.contains(PublicKey.of(key));
+            found[0] = !kept.contains(ByteBuffer.wrap(key));
             return !found[0];
         });
         return found[0];
-    }
-
-    private static void stageAccount(AccountState account, StorageBatch batch) {
-        batch.put(
-                Column.ACCOUNTS,
-                account.key().toBytes(),
-                Records.encode(new Account(account.balance(), account.nextNonce())));
     }
 
     /**
@@ -208,9 +202,7 @@ public final class StateImport {
             batch.deleteRange(Column.ACCOUNTS, Records.bucket(0), AFTER_ALL_KEYS);
         }
         int end = Math.min(putBack + GenesisState.ALLOCATIONS_PER_BATCH, allocations.size());
-        for (Allocation allocation : allocations.subList(putBack, end)) {
-            stageAccount(new AccountState(allocation.account(), allocation.amount(), 0), batch);
-        }
+        GenesisState.stageAllocations(allocations.subList(putBack, end), batch);
         boolean all = end == allocations.size();
         if (all) {
             batch.delete(Column.META, TARGET_KEY).delete(Column.META, ROOTS_KEY);

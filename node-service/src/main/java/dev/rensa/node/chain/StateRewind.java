@@ -3,6 +3,7 @@ package dev.rensa.node.chain;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * snapshots, so it may run concurrently with the writer. Each instance is used once.
  */
 final class StateRewind {
-    /** Maximum number of account changes to undo: about 10 MB per state. A busier network soon has new states. */
+    /** Maximum number of changes to undo: about 20 MB for all states. A busier network soon has new states. */
     static final int MAX_CHANGES = 200_000;
 
     /** The store as it is now, once for each state that may be found. */
@@ -103,9 +104,9 @@ final class StateRewind {
         if (stored.isEmpty()) {
             return;
         }
-        RewoundAccounts accounts = new RewoundAccounts(snapshots.element(), prior);
+        RewoundState state = new RewoundState(snapshots.element(), prior);
         if (!roots.stateRoot().equals(stored.get())) {
-            roots = roots.with(StoredAccounts.roots(accounts, changed));
+            roots = roots.with(StoredEntries.roots(state, changed));
         }
         if (!roots.stateRoot().equals(stored.get())) {
             throw new StorageException(
@@ -113,17 +114,18 @@ final class StateRewind {
         }
         changed = new BitSet(BucketRoots.BUCKETS);
         snapshots.remove();
-        found.add(new CheckpointState(block, height, roots, accounts));
+        found.add(new CheckpointState(block, height, roots, state));
     }
 
     /** Goes down by one block, if that is not too much work. */
     private boolean takeBack(BlockHash block) {
-        List<Records.Prior> undo = Records.decodeUndo(
+        List<StateEntry> undo = Records.decodeUndo(
                 require(store.get(Column.UNDO, block.toBytes()), "no undo record of block " + block));
         changes += undo.size();
-        for (Records.Prior account : undo) {
-            prior.put(account.key().toBytes(), Records.encode(account.account()));
-            changed.set(BucketRoots.bucketOf(account.key()));
+        for (StateEntry entry : undo) {
+            byte[] key = entry.stateKey().toBytes();
+            prior.put(key, entry.isEmpty() ? new byte[0] : StoredEntries.value(entry, key));
+            changed.set(entry.stateKey().bucket());
         }
         height--;
         return changes <= MAX_CHANGES;

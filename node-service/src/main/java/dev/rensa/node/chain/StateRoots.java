@@ -124,7 +124,7 @@ final class StateRoots {
         waiting = null;
         BucketRoots before = roots;
         work.run(() -> {
-            BucketRoots after = before.with(StoredAccounts.roots(job.state(), job.buckets()));
+            BucketRoots after = before.with(StoredEntries.roots(job.state(), job.buckets()));
             StorageBatch batch = new StorageBatch();
             BucketTable.stagePages(before, after, batch);
             return () -> finish(job, after, batch);

@@ -1,8 +1,9 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -30,13 +31,12 @@ final class AdmissionPlanner {
         if (index.find(transaction.id()) != null) {
             return Optional.of(alreadyKnown(transaction));
         }
-        Account account = queue == null
+        AccountState account = queue == null
                 ? chain.account(transaction.sender())
                 : queue.view().account();
         return rules.checkForm(transaction)
                 .or(() -> checkNonce(transaction, account))
-                .or(() ->
-                        rules.checkFunds(transaction, account, account.balance().mon()));
+                .or(() -> AdmissionRules.checkFunds(transaction, account, Reservation.NONE));
     }
 
     /** Validates an offer that has a valid signature and is not in the mempool. Writer thread only. */
@@ -47,7 +47,8 @@ final class AdmissionPlanner {
                 .or(() -> replaced == null
                         ? Optional.empty()
                         : AdmissionRules.checkReplacement(transaction, replaced.transaction()))
-                .or(() -> rules.checkFunds(transaction, queue.account(), queue.availableAt(transaction.nonce())));
+                .or(() -> AdmissionRules.checkFunds(
+                        transaction, queue.account(), queue.reservedExcept(transaction.nonce())));
         return refusal.<AdmissionPlan>map(AdmissionPlan.Refuse::new)
                 .orElseGet(() -> planRoom(transaction, queue, replaced));
     }
@@ -69,7 +70,7 @@ final class AdmissionPlanner {
         return chain.position(transaction.id()).isPresent();
     }
 
-    private Optional<Rejection> checkNonce(Transaction transaction, Account account) {
+    private Optional<Rejection> checkNonce(Transaction transaction, AccountState account) {
         return rules.checkNonce(transaction, account)
                 .map(rejection -> rejection.reason() == RejectionReason.NONCE_TOO_LOW && isMined(transaction)
                         ? alreadyKnown(transaction)

@@ -1,9 +1,11 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.protocol.execution.ExecutionResult;
+import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -53,7 +55,7 @@ final class AdmissionRules {
     }
 
     /** Checks the nonce against the sender's account. */
-    Optional<Rejection> checkNonce(Transaction transaction, Account account) {
+    Optional<Rejection> checkNonce(Transaction transaction, AccountState account) {
         long next = account.nextNonce();
         if (transaction.nonce() < next) {
             return reject(
@@ -70,22 +72,19 @@ final class AdmissionRules {
         return Optional.empty();
     }
 
-    /**
-     * Whether the sender can pay.
-     *
-     * @param availableMon the balance less what pending transactions before this one spend
-     */
-    Optional<Rejection> checkFunds(Transaction transaction, Account account, long availableMon) {
-        if (transaction.cost().mon() <= availableMon) {
+    /** Whether the transaction can be applied beside the pending ones that have reserved funds. */
+    static Optional<Rejection> checkFunds(Transaction transaction, AccountState account, Reservation reserved) {
+        if (!(reserved.tryOut(transaction, account) instanceof ExecutionResult.Rejected(Rejection rejection))) {
             return Optional.empty();
+        }
+        if (rejection.reason() != RejectionReason.INSUFFICIENT_FUNDS) {
+            return Optional.of(rejection);
         }
         return reject(
                 RejectionReason.INSUFFICIENT_FUNDS,
-                "amount and fee need " + transaction.cost() + ", but " + availableMon
-                        + " mon are available: a balance of "
-                        + account.balance().mon() + " less "
-                        + (account.balance().mon() - availableMon)
-                        + " that pending transactions spend");
+                "amount and fee need " + transaction.cost() + ", but " + reserved.available(account)
+                        + " are available: a balance of " + account.balance().mon() + " less "
+                        + reserved.debits().mon() + " that pending transactions spend");
     }
 
     /** A replacement must pay 10% more, and at least 1 mon more, so that replacing is not free. */

@@ -4,6 +4,9 @@ import dev.rensa.node.chain.ChainChange;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.execution.StateTransition;
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,10 +45,10 @@ record FollowedChange(Set<PublicKey> accounts, Set<TransactionId> connected, Lis
     }
 
     private static void addAccounts(Block block, Set<PublicKey> accounts) {
-        accounts.add(block.header().miner());
-        for (Transaction transaction : block.transactions()) {
-            accounts.add(transaction.sender());
-            accounts.add(transaction.recipient());
+        for (StateKey key : StateTransition.keysOf(block)) {
+            if (key instanceof AccountKey(PublicKey account)) {
+                accounts.add(account);
+            }
         }
     }
 }

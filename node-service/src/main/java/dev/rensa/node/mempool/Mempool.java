@@ -44,7 +44,6 @@ public final class Mempool {
     private long nowMillis;
 
     private long nextSequence;
-    private long selections;
     private int pendingCount;
     private volatile MempoolView view;
 
@@ -169,13 +168,12 @@ public final class Mempool {
 
     /**
      * A valid sequence on top of the head: at each step the one with the highest fee per byte among those that are next
-     * for their senders.
+     * for their senders. A transaction that cannot be applied is left out, with the later ones of its sender.
      *
      * @param maxBytes maximum number of bytes of all together
      */
     public List<Transaction> select(int maxBytes) {
-        selections++;
-        return new Selection(selections, maxBytes).choose(index.byFee().values());
+        return new Selection(chain, maxBytes).choose(index.byFee().values());
     }
 
     /** Whether the transaction is in the mempool. From any thread. */
@@ -267,7 +265,7 @@ public final class Mempool {
 
     private SenderQueue queueOf(PublicKey sender) {
         SenderQueue present = senders.get(sender);
-        return present == null ? new SenderQueue(sender, chain.account(sender)) : present;
+        return present == null ? new SenderQueue(chain.account(sender)) : present;
     }
 
     /** Applies the plan and returns whether the transaction is pending. */

@@ -62,7 +62,9 @@ public final class PooledTransaction extends FeePosition {
         return Optional.of(new Waiting(
                 missing,
                 view.pendingBalance().mon(),
-                uncovered == null ? OptionalLong.empty() : OptionalLong.of(uncovered.cost())));
+                uncovered == null
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(uncovered.transaction.cost().mon())));
     }
 
     /**
@@ -81,10 +83,5 @@ public final class PooledTransaction extends FeePosition {
 
     long nonce() {
         return transaction.nonce();
-    }
-
-    /** Amount plus fee in mon. */
-    long cost() {
-        return transaction.amount().mon() + transaction.fee().mon();
     }
 }

@@ -1,5 +1,9 @@
 package dev.rensa.node.mempool;
 
+import dev.rensa.protocol.execution.ExecutionResult;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.execution.StateTransition;
+import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -8,7 +12,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the transactions of a block. Each step takes the highest-paying transaction that is next for its sender.
+ * Selects the transactions of a block. Each step takes the highest-paying transaction that is next for its sender. It
+ * applies that transaction to an overlay of the state, so the block is valid whatever the mempool assumed.
  *
  * <p>The selection walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once
  * the predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
@@ -19,20 +24,15 @@ final class Selection {
     /** The block counts as full after this many consecutive transactions did not fit. */
     private static final int MAX_MISFITS = 100;
 
-    private final long round;
+    private final StateOverlay state;
     private final List<Transaction> chosen = new ArrayList<>();
     private final PriorityQueue<PooledTransaction> latecomers = new PriorityQueue<>();
     private @Nullable PooledTransaction walkedTo;
     private int roomBytes;
     private int misfits;
 
-    /**
-     * Prepares a choice.
-     *
-     * @param round a number that no earlier selection on the same queues had
-     */
-    Selection(long round, int maxBytes) {
-        this.round = round;
+    Selection(StateReader head, int maxBytes) {
+        this.state = new StateOverlay(head);
         this.roomBytes = maxBytes;
     }
 
@@ -55,26 +55,25 @@ final class Selection {
     }
 
     private boolean isNext(PooledTransaction entry) {
-        SenderQueue queue = entry.queue();
-        if (queue.selectionRound != round) {
-            queue.selectionRound = round;
-            queue.selectionNext = queue.account().nextNonce();
-        }
-        return entry.nonce() == queue.selectionNext && entry.nonce() < queue.pendingEnd();
+        return entry.nonce() < entry.queue().pendingEnd()
+                && entry.nonce() == state.account(entry.queue().sender()).nextNonce();
     }
 
-    /** Selects a sender's next transaction. If it does not fit, no later transaction of that sender can be selected. */
+    /** Selects a sender's next transaction. If it does not fit or fails, no later one of that sender is selected. */
     private void take(PooledTransaction entry) {
         if (entry.transaction().size() > roomBytes) {
             misfits++;
+            return;
+        }
+        if (StateTransition.apply(entry.transaction(), state) instanceof ExecutionResult.Rejected) {
             return;
         }
         misfits = 0;
         chosen.add(entry.transaction());
         roomBytes -= entry.transaction().size();
         SenderQueue queue = entry.queue();
-        queue.selectionNext = entry.nonce() + 1;
-        PooledTransaction successor = queue.selectionNext < queue.pendingEnd() ? queue.get(queue.selectionNext) : null;
+        long next = entry.nonce() + 1;
+        PooledTransaction successor = next < queue.pendingEnd() ? queue.get(next) : null;
         if (successor != null && walkedTo != null && successor.compareTo(walkedTo) < 0) {
             latecomers.add(successor);
         }

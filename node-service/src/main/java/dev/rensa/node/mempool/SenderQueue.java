@@ -1,8 +1,9 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.execution.ExecutionResult;
+import dev.rensa.protocol.execution.Reservation;
+import dev.rensa.protocol.state.AccountState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SenderQueue {
 
-    private final PublicKey sender;
     private final ConcurrentSkipListMap<Long, PooledTransaction> entries = new ConcurrentSkipListMap<>();
-    private Account account;
+    private AccountState account;
 
     /** Cached, because computing the size of a skip list is expensive. */
     private int size;
@@ -30,33 +30,26 @@ final class SenderQueue {
     /** Lowest nonce that is not pending. */
     private long pendingEnd;
 
-    /** Cost of everything pending, in mon; never above the balance once settled. */
-    private long pendingCost;
-
-    /** Used by {@link Selection} alone: the round that the next field belongs to. */
-    long selectionRound;
-
-    /** Used by {@link Selection} alone: the nonce that may be taken next in that round. */
-    long selectionNext;
+    /** The debits of everything pending; covered by the account once settled. */
+    private Reservation reserved = Reservation.NONE;
 
     private volatile SenderView view;
 
-    SenderQueue(PublicKey sender, Account account) {
-        this.sender = sender;
+    SenderQueue(AccountState account) {
         this.account = account;
         this.pendingEnd = account.nextNonce();
         this.view = makeView();
     }
 
     PublicKey sender() {
-        return sender;
+        return account.key();
     }
 
     SenderView view() {
         return view;
     }
 
-    Account account() {
+    AccountState account() {
         return account;
     }
 
@@ -100,19 +93,18 @@ final class SenderQueue {
     }
 
     /**
-     * The balance available to the transaction with this nonce after all other pending ones, in mon. A replacement
-     * therefore never displaces later transactions, and the check stays cheap for a long queue.
+     * The debits of all pending transactions, except the one with this nonce. A replacement may use only what they leave.
+     * It therefore never displaces later transactions, and the check stays cheap for a long queue.
      */
-    long availableAt(long nonce) {
-        long available = account.balance().mon() - pendingCost;
+    Reservation reservedExcept(long nonce) {
         PooledTransaction present = nonce < pendingEnd ? entries.get(nonce) : null;
-        return present == null ? available : available + present.cost();
+        return present == null ? reserved : reserved.without(present.transaction());
     }
 
     /**
      * Takes a transaction, in place of the one with the same nonce if there is any. {@link #settle} must follow.
      *
-     * @param entry one that costs no more than {@link #availableAt} its nonce
+     * @param entry one that the account covers beside {@link #reservedExcept} its nonce
      */
     @Nullable
     PooledTransaction put(PooledTransaction entry) {
@@ -120,7 +112,7 @@ final class SenderQueue {
         if (replaced == null) {
             size++;
         } else if (entry.nonce() < pendingEnd) {
-            pendingCost += entry.cost() - replaced.cost();
+            reserved = reserved.without(replaced.transaction()).with(entry.transaction());
         }
         return replaced;
     }
@@ -140,18 +132,18 @@ final class SenderQueue {
      *
      * @return transactions below the account's next nonce: mined, or in conflict with mined ones
      */
-    List<PooledTransaction> advance(Account newAccount) {
+    List<PooledTransaction> advance(AccountState newAccount) {
         List<PooledTransaction> obsolete = new ArrayList<>();
         if (newAccount.nextNonce() < account.nextNonce()) {
             // A reorganisation undid transactions that the pending ones depend on. Recount from the new nonce.
             pendingEnd = newAccount.nextNonce();
-            pendingCost = 0;
+            reserved = Reservation.NONE;
         }
         while (!entries.isEmpty() && entries.firstKey() < newAccount.nextNonce()) {
             PooledTransaction first = entries.pollFirstEntry().getValue();
             size--;
             if (first.nonce() < pendingEnd) {
-                pendingCost -= first.cost();
+                reserved = reserved.without(first.transaction());
             }
             obsolete.add(first);
         }
@@ -166,13 +158,13 @@ final class SenderQueue {
      * @param promoted receives each one that was not pending when this was last called
      */
     void settle(Consumer<PooledTransaction> promoted) {
-        while (pendingCost > account.balance().mon()) {
+        while (!reserved.isCoveredBy(account)) {
             demoteLast();
         }
         for (PooledTransaction next = entries.get(pendingEnd);
-                next != null && next.cost() <= account.balance().mon() - pendingCost;
+                next != null && reserved.tryOut(next.transaction(), account) instanceof ExecutionResult.Applied;
                 next = entries.get(pendingEnd)) {
-            pendingCost += next.cost();
+            reserved = reserved.with(next.transaction());
             pendingEnd++;
             if (!wasPending(next.nonce())) {
                 promoted.accept(next);
@@ -189,12 +181,12 @@ final class SenderQueue {
         pendingEnd--;
         PooledTransaction last = entries.get(pendingEnd);
         if (last == null) {
-            throw new IllegalStateException("pending nonces of " + sender + " are not contiguous at " + pendingEnd);
+            throw new IllegalStateException("pending nonces of " + sender() + " are not contiguous at " + pendingEnd);
         }
-        pendingCost -= last.cost();
+        reserved = reserved.without(last.transaction());
     }
 
     private SenderView makeView() {
-        return new SenderView(account, Amount.ofMon(account.balance().mon() - pendingCost), pendingEnd, size);
+        return new SenderView(account, reserved.available(account), pendingEnd, size);
     }
 }

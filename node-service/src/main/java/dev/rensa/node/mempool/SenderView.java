@@ -1,7 +1,7 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
 
 /**
  * A summary of one sender's waiting transactions.
@@ -11,7 +11,7 @@ import dev.rensa.protocol.money.Amount;
  * @param pendingNextNonce the lowest nonce that is not pending
  * @param transactions pending and queued
  */
-public record SenderView(Account account, Amount pendingBalance, long pendingNextNonce, int transactions) {
+public record SenderView(AccountState account, Amount pendingBalance, long pendingNextNonce, int transactions) {
 
     /** How many of them are pending. */
     int pendingCount() {

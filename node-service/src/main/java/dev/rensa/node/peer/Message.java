@@ -162,7 +162,7 @@ public sealed interface Message {
 
     /**
      * Answers {@link GetStateChunk}: the first of the buckets asked for, as many as fit, at least one; or one part of
-     * the first, if that has more than {@link StateBucket#PART_ACCOUNTS} accounts; nothing if the sender does not keep
+     * the first, if that has more than {@link StateBucket#PART_ENTRIES} accounts; nothing if the sender does not keep
      * that state.
      *
      * @param part which part of the bucket this is; 0 for whole buckets

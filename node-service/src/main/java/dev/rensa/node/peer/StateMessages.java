@@ -123,11 +123,11 @@ final class StateMessages {
         }
     }
 
-    /** Only the last part may have fewer accounts, but not none. */
+    /** Only the last part may have fewer entries, but not none. */
     private static boolean isFull(Message.StateChunk chunk) {
-        int accounts = chunk.buckets().getFirst().accounts().size();
-        return accounts == StateBucket.PART_ACCOUNTS
-                || (accounts > 0 && chunk.part() == chunk.partRoots().size() - 1);
+        int entries = chunk.buckets().getFirst().entries().size();
+        return entries == StateBucket.PART_ENTRIES
+                || (entries > 0 && chunk.part() == chunk.partRoots().size() - 1);
     }
 
     private static int size(Message.StateRoots roots) {

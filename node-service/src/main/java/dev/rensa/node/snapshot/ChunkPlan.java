@@ -3,8 +3,8 @@ package dev.rensa.node.snapshot;
 import dev.rensa.node.peer.Message;
 import dev.rensa.node.peer.MessageLimits;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.StateKey;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +45,7 @@ final class ChunkPlan {
      * @param roots theirs
      * @param last the last key in them
      */
-    record Begun(List<Hash> roots, PublicKey last) {}
+    record Begun(List<Hash> roots, StateKey last) {}
 
     /** Restarts with the buckets that are already stored. */
     void restart(BitSet here) {
@@ -114,11 +114,11 @@ final class ChunkPlan {
 
     /** The last key in the parts of a bucket that are stored, null if none is. */
     @Nullable
-    PublicKey lastKey(int bucket) {
+    StateKey lastKey(int bucket) {
         return Optional.ofNullable(begun.get(bucket)).map(Begun::last).orElse(null);
     }
 
-    void partStored(int bucket, List<Hash> roots, PublicKey last) {
+    void partStored(int bucket, List<Hash> roots, StateKey last) {
         begun.put(bucket, new Begun(List.copyOf(roots), last));
     }
 

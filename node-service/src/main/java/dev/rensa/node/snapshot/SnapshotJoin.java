@@ -349,7 +349,7 @@ public final class SnapshotJoin {
             plan.partStored(
                     first,
                     roots.subList(0, partsHere),
-                    part.accounts().getLast().key());
+                    part.entries().getLast().stateKey());
         }
     }
 

@@ -83,6 +83,6 @@ public final class SnapshotServer {
         return state.part(first, asked.part())
                 .filter(part -> part.roots().size() > 1 && part.roots().size() <= MessageLimits.MAX_BUCKET_PARTS)
                 .map(part -> new Message.StateChunk(
-                        state.block(), first, List.of(part.accounts()), asked.part(), part.roots()));
+                        state.block(), first, List.of(part.entries()), asked.part(), part.roots()));
     }
 }

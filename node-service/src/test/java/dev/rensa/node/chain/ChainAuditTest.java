@@ -8,6 +8,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -262,7 +263,7 @@ class ChainAuditTest {
                         Column.UNDO,
                         test.headKey(),
                         Records.encodeUndo(
-                                List.of(new Records.Prior(TestNetwork.account(77), new Account(Amount.ofMon(1), 1)))));
+                                List.of(new AccountState(TestNetwork.account(77), Amount.ofMon(1), 1))));
             }
         },
         BALANCE("the table of accounts does not match the blocks") {
@@ -271,7 +272,7 @@ class ChainAuditTest {
                 batch.put(
                         Column.ACCOUNTS,
                         TestNetwork.account(0).toBytes(),
-                        Records.encode(new Account(Amount.ofMon(1), 0)));
+                        new Account(Amount.ofMon(1), 0).toStored());
             }
         },
         ACCOUNT_FROM_NOWHERE("is unexpected") {
@@ -280,7 +281,7 @@ class ChainAuditTest {
                 batch.put(
                         Column.ACCOUNTS,
                         TestNetwork.account(4_711).toBytes(),
-                        Records.encode(new Account(Amount.ofMon(1), 0)));
+                        new Account(Amount.ofMon(1), 0).toStored());
             }
         },
         POSITION_MISSING("the index of transactions does not match the blocks") {

@@ -236,7 +236,8 @@ class ChainRulesTest {
 
         assertConnected(model.mineBroken(model.block0(), MINER, List.of(self), header -> header));
 
-        assertThat(chain.account(account(0))).isEqualTo(new Account(TestNetwork.FORTUNE.minus(Amount.ofMon(10)), 1));
+        assertThat(Account.of(chain.account(account(0))))
+                .isEqualTo(new Account(TestNetwork.FORTUNE.minus(Amount.ofMon(10)), 1));
     }
 
     private static Transaction transfer(int sender, long nonce, long amountMon) {

@@ -23,7 +23,7 @@ class ChainTest {
     void shouldBeginAtBlock0WithTheAllocations() {
         assertThat(chain.head().hash()).isEqualTo(NETWORK.networkHash());
         assertThat(chain.account(account(0)).balance()).isEqualTo(TestNetwork.FORTUNE);
-        assertThat(chain.account(account(9))).isEqualTo(Account.EMPTY);
+        assertThat(Account.of(chain.account(account(9)))).isEqualTo(Account.EMPTY);
         assertThat(chain.block(NETWORK.networkHash())).contains(model.block0());
     }
 
@@ -40,7 +40,8 @@ class ChainTest {
             assertThat(change.connected()).containsExactly(block);
             assertThat(change.isReorganisation()).isFalse();
         });
-        assertThat(chain.account(account(0))).isEqualTo(new Account(TestNetwork.FORTUNE.minus(Amount.ofMon(730)), 1));
+        assertThat(Account.of(chain.account(account(0))))
+                .isEqualTo(new Account(TestNetwork.FORTUNE.minus(Amount.ofMon(730)), 1));
         assertThat(chain.account(account(1)).balance()).isEqualTo(TestNetwork.FORTUNE.plus(Amount.ofMon(700)));
         assertThat(chain.account(account(8)).balance())
                 .isEqualTo(Amount.ofCoins(1).plus(Amount.ofMon(30)));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Proofs of accounts in a large bucket. */
 class CheckpointStateTest {
     private static final int BUCKET = 0x0102;
-    private static final int PART = StateBucket.PART_ACCOUNTS;
+    private static final int PART = StateBucket.PART_ENTRIES;
 
     /** Rows that were read of the state. */
     private final AtomicInteger rows = new AtomicInteger();
@@ -106,12 +106,12 @@ class CheckpointStateTest {
             batch.put(
                     Column.ACCOUNTS,
                     account.key().toBytes(),
-                    Records.encode(new Account(account.balance(), account.nextNonce())));
+                    Account.of(account).toStored());
         }
         storage.commit(batch);
         BitSet buckets = new BitSet();
         buckets.set(BUCKET);
-        BucketRoots roots = BucketRoots.EMPTY.with(StoredAccounts.roots(storage, buckets));
+        BucketRoots roots = BucketRoots.EMPTY.with(StoredEntries.roots(storage, buckets));
         return new CheckpointState(BlockHash.ZERO, 8, roots, new Counted(storage.snapshot()));
     }
 

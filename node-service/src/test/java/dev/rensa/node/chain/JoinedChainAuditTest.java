@@ -45,7 +45,7 @@ class JoinedChainAuditTest {
     void shouldFindAnAlteredAccountByTheStateRootThatAHeaderCommitsTo() {
         JoinedChain.of(storage, 100);
         storage.commit(new StorageBatch()
-                .put(Column.ACCOUNTS, account(4_711).toBytes(), Records.encode(new Account(Amount.ofMon(1), 0))));
+                .put(Column.ACCOUNTS, account(4_711).toBytes(), new Account(Amount.ofMon(1), 0).toStored()));
 
         assertThatThrownBy(this::audit).hasMessageContaining("do not match the state root in the header");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.transaction.Transaction;
@@ -130,7 +131,8 @@ class KeptStatesTest {
             var accounts = new TreeMap<>(model.node(state.block()).accounts());
             accounts.values().removeIf(Account::isEmpty);
             all(state)
-                    .forEach(bucket -> bucket.accounts()
+                    .forEach(bucket -> bucket.entries().stream()
+                            .map(AccountState.class::cast)
                             .forEach(account -> assertThat(accounts.remove(account.key()))
                                     .as("seed %d, height %d", seed, state.height())
                                     .isEqualTo(new Account(account.balance(), account.nextNonce()))));

@@ -8,9 +8,12 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +41,9 @@ class StateImportTest {
         StateImport imports = begin();
 
         imports.storePart(BUCKET, null, bucket(2), false);
-        imports.storePart(BUCKET, inBucket(2), bucket(3, 7), false);
+        imports.storePart(BUCKET, new AccountKey(inBucket(2)), bucket(3, 7), false);
         assertThat(imports.done().get(BUCKET)).isFalse();
-        imports.storePart(BUCKET, inBucket(7), bucket(9), true);
+        imports.storePart(BUCKET, new AccountKey(inBucket(7)), bucket(9), true);
 
         assertThat(imports.done().get(BUCKET)).isTrue();
         assertThat(StoredState.accounts(storage).keySet().stream().filter(key -> BucketRoots.bucketOf(key) == BUCKET))
@@ -57,7 +60,7 @@ class StateImportTest {
         assertThat(imports.isUnderWay()).isTrue();
         assertThat(imports.done().get(BUCKET)).isFalse();
         imports.storePart(BUCKET, null, bucket(3), false);
-        imports.storePart(BUCKET, inBucket(3), bucket(4), true);
+        imports.storePart(BUCKET, new AccountKey(inBucket(3)), bucket(4), true);
 
         assertThat(StoredState.accounts(storage).keySet().stream().filter(key -> BucketRoots.bucketOf(key) == BUCKET))
                 .containsExactly(inBucket(3), inBucket(4));
@@ -150,13 +153,14 @@ class StateImportTest {
         FaultyStorage counted = new FaultyStorage(storage);
         chain = Chain.open(network.genesis(), counted, 100);
         StateImport imports = begin();
-        int part = StateBucket.PART_ACCOUNTS;
+        int part = StateBucket.PART_ENTRIES;
         int end = 10 + 2 * part + 10;
         for (int first = 10; first < end; first += part) {
             StateBucket bucket = new StateBucket(IntStream.range(first, Math.min(first + part, end))
-                    .mapToObj(number -> new AccountState(inLargeBucket(number), Amount.ofMon(1), 0))
+                    .<StateEntry>mapToObj(number -> new AccountState(inLargeBucket(number), Amount.ofMon(1), 0))
                     .toList());
-            imports.storePart(BUCKET, first == 10 ? null : inLargeBucket(first - 1), bucket, first + part >= end);
+            StateKey after = first == 10 ? null : new AccountKey(inLargeBucket(first - 1));
+            imports.storePart(BUCKET, after, bucket, first + part >= end);
         }
         assertThat(StoredState.accounts(storage)).hasSizeGreaterThan(2 * part);
         counted.forgetBatches();
@@ -174,7 +178,7 @@ class StateImportTest {
         storage.commit(new StorageBatch()
                 .delete(Column.BUCKETS, Records.height(7))
                 .put(Column.ACCOUNTS, inBucket(1).toBytes(), new byte[3]));
-        assertThatThrownBy(() -> StoredAccounts.bucket(storage, BUCKET))
+        assertThatThrownBy(() -> StoredEntries.bucket(storage, BUCKET))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("the store is damaged");
     }
@@ -239,7 +243,7 @@ class StateImportTest {
 
     private static StateBucket bucket(int... numbers) {
         return new StateBucket(IntStream.of(numbers)
-                .mapToObj(number -> new AccountState(inBucket(number), Amount.ofMon(1), 0))
+                .<StateEntry>mapToObj(number -> new AccountState(inBucket(number), Amount.ofMon(1), 0))
                 .toList());
     }
 

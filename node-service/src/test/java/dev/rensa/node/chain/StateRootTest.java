@@ -9,6 +9,8 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -57,11 +59,11 @@ class StateRootTest {
                         random.nextInt(3) == 0 ? Account.EMPTY : new Account(Amount.ofMon(random.nextInt(50)), 1);
                 changes.put(PublicKey.of(bytes), account);
             }
-            AccountStore store = new AccountStore(storage, roots);
+            StateStore store = new StateStore(storage, roots);
             StorageBatch batch = new StorageBatch();
-            var buckets = store.stage(changes, batch);
+            var buckets = store.stage(entries(changes), batch);
             storage.commit(batch);
-            store.stored(changes, buckets);
+            store.stored(entries(changes), buckets);
             accounts.putAll(changes);
             accounts.values().removeIf(Account::isEmpty);
             if (round % 3 == 2) {
@@ -155,12 +157,18 @@ class StateRootTest {
     private static Hash computedRoot(SortedMap<PublicKey, Account> accounts) {
         InMemoryStorage storage = new InMemoryStorage();
         StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
-        AccountStore store = new AccountStore(storage, roots);
+        StateStore store = new StateStore(storage, roots);
         StorageBatch batch = new StorageBatch();
-        var buckets = store.stage(accounts, batch);
+        var buckets = store.stage(entries(accounts), batch);
         storage.commit(batch);
-        store.stored(accounts, buckets);
+        store.stored(entries(accounts), buckets);
         roots.request(block(1), 1);
         return roots.find(block(1)).orElseThrow();
+    }
+
+    private static List<StateEntry> entries(SortedMap<PublicKey, Account> accounts) {
+        List<StateEntry> entries = new ArrayList<>();
+        accounts.forEach((key, account) -> entries.add(new AccountState(key, account.balance(), account.nextNonce())));
+        return entries;
     }
 }

@@ -14,7 +14,7 @@ public final class StoredState {
                 Column.ACCOUNTS,
                 new byte[0],
                 null,
-                (key, value) -> accounts.put(PublicKey.of(key), Records.decodeAccount(value)));
+                (key, value) -> accounts.put(PublicKey.of(key), Account.ofStored(value)));
         return accounts;
     }
 }

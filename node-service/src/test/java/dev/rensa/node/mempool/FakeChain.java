@@ -17,6 +17,10 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.CompactTarget;
 import dev.rensa.protocol.work.Work;
@@ -101,11 +105,11 @@ final class FakeChain implements ChainView {
         Block block = new Block(header, transactions);
         for (int i = 0; i < transactions.size(); i++) {
             Transaction transaction = transactions.get(i);
-            Account sender = account(transaction.sender());
+            AccountState sender = account(transaction.sender());
             accounts.put(
                     transaction.sender(),
                     new Account(sender.balance().minus(transaction.cost()), transaction.nonce() + 1));
-            Account recipient = account(transaction.recipient());
+            AccountState recipient = account(transaction.recipient());
             accounts.put(
                     transaction.recipient(),
                     new Account(recipient.balance().plus(transaction.amount()), recipient.nextNonce()));
@@ -118,10 +122,10 @@ final class FakeChain implements ChainView {
     private Block takeBack() {
         Block block = blocks.removeLast();
         for (Transaction transaction : block.transactions().reversed()) {
-            Account sender = account(transaction.sender());
+            AccountState sender = account(transaction.sender());
             accounts.put(
                     transaction.sender(), new Account(sender.balance().plus(transaction.cost()), transaction.nonce()));
-            Account recipient = account(transaction.recipient());
+            AccountState recipient = account(transaction.recipient());
             accounts.put(
                     transaction.recipient(),
                     new Account(recipient.balance().minus(transaction.amount()), recipient.nextNonce()));
@@ -172,8 +176,10 @@ final class FakeChain implements ChainView {
     }
 
     @Override
-    public Account account(PublicKey key) {
-        return accounts.getOrDefault(key, Account.EMPTY);
+    public StateEntry entry(StateKey key) {
+        PublicKey owner = ((AccountKey) key).account();
+        Account account = accounts.getOrDefault(owner, Account.EMPTY);
+        return new AccountState(owner, account.balance(), account.nextNonce());
     }
 
     @Override

@@ -45,6 +45,19 @@ class MempoolChainTest {
     }
 
     @Test
+    void shouldLeaveOutOfABlockWhatFailsAndWhatFollowsIt() {
+        Transaction fits = alice().nonce(0).amount(5).fee(30).build();
+        Transaction overflows = alice().nonce(1).amount(50).fee(30).build();
+        Transaction follows = alice().nonce(2).amount(1).fee(30).build();
+        Transaction other = Offers.from(chain, BOB).amount(5).build();
+        chain.fund(fits.recipient(), Long.MAX_VALUE - 20);
+        List.of(fits, overflows, follows, other).forEach(transaction -> mempool.admit(transaction, NOW));
+
+        assertThat(mempool.view().pending()).isEqualTo(4);
+        assertThat(mempool.select(1_000_000)).containsExactly(fits, other);
+    }
+
+    @Test
     void shouldEvictWhatIsInConflictWithAMinedOne() {
         Transaction here = alice().nonce(0).amount(5).build();
         mempool.admit(here, NOW);

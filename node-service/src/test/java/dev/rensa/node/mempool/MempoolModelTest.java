@@ -2,10 +2,10 @@ package dev.rensa.node.mempool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.node.mempool.PageQuery.Order;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -172,15 +172,15 @@ class MempoolModelTest {
         private Map<TransactionId, Boolean> naivePending(List<PooledTransaction> all) {
             Map<TransactionId, Boolean> pending = new HashMap<>();
             for (PublicKey sender : SENDERS) {
-                Account account = chain.account(sender);
+                AccountState account = chain.account(sender);
                 long nonce = account.nextNonce();
                 long left = account.balance().mon();
                 boolean unbroken = true;
                 for (PooledTransaction entry : ofSender(all, sender)) {
-                    unbroken = unbroken && entry.nonce() == nonce && entry.cost() <= left;
+                    unbroken = unbroken && entry.nonce() == nonce && entry.transaction().cost().mon() <= left;
                     pending.put(entry.transaction().id(), unbroken);
                     nonce++;
-                    left -= entry.cost();
+                    left -= entry.transaction().cost().mon();
                 }
             }
             return pending;

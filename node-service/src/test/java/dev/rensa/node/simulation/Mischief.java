@@ -9,6 +9,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
@@ -299,8 +300,9 @@ interface Mischief {
     }
 
     private static StateBucket enrich(StateBucket bucket) {
-        return new StateBucket(bucket.accounts().stream()
-                .map(account ->
+        return new StateBucket(bucket.entries().stream()
+                .map(AccountState.class::cast)
+                .<StateEntry>map(account ->
                         new AccountState(account.key(), account.balance().plus(Amount.ofMon(1)), account.nextNonce()))
                 .toList());
     }

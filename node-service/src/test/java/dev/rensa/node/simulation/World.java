@@ -1,6 +1,5 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.Account;
 import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
@@ -18,6 +17,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -403,7 +403,7 @@ final class World {
             throw new AssertionError(node + " has another head than " + expected.head());
         }
         for (PublicKey key : Money.everyone(nodes.size())) {
-            Account account = node.chain().account(key);
+            AccountState account = node.chain().account(key);
             if (!account.equals(expected.account(key))) {
                 throw new AssertionError(node + " has " + account + " of " + key + ", not " + expected.account(key));
             }
@@ -474,7 +474,7 @@ final class World {
             return;
         }
         PrivateKey from = Money.account(account);
-        Account state = node.chain().account(from.publicKey());
+        AccountState state = node.chain().account(from.publicKey());
         long nonce = node.mempool()
                 .sender(from.publicKey())
                 .map(sender -> sender.pendingNextNonce())

@@ -74,7 +74,7 @@ final class JoinSource {
     /** A chain with a bucket in three parts, made once: it takes a second. */
     static synchronized JoinSource withLargeBucket() {
         if (large == null) {
-            List<Allocation> more = IntStream.range(0, (LARGE_PARTS - 1) * StateBucket.PART_ACCOUNTS + 5)
+            List<Allocation> more = IntStream.range(0, (LARGE_PARTS - 1) * StateBucket.PART_ENTRIES + 5)
                     .mapToObj(i -> new Allocation(inLargeBucket(i), Amount.ofMon(1)))
                     .toList();
             large = new JoinSource(more, height -> inLargeBucket(1_000 * height));

@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,9 +36,9 @@ class LargeBucketTest {
         OTHER_ACCOUNTS {
             @Override
             Message.StateChunk tell(Message.StateChunk truth) {
-                List<AccountState> accounts =
-                        new ArrayList<>(truth.buckets().getFirst().accounts());
-                AccountState first = accounts.getFirst();
+                List<StateEntry> accounts =
+                        new ArrayList<>(truth.buckets().getFirst().entries());
+                AccountState first = (AccountState) accounts.getFirst();
                 accounts.set(0, new AccountState(first.key(), Amount.ofMon(1_000_000), first.nextNonce()));
                 return with(truth, accounts, truth.part(), truth.partRoots());
             }
@@ -45,8 +46,8 @@ class LargeBucketTest {
         AN_ACCOUNT_LESS_AND_ITS_ROOT {
             @Override
             Message.StateChunk tell(Message.StateChunk truth) {
-                List<AccountState> accounts = truth.buckets().getFirst().accounts();
-                List<AccountState> fewer = accounts.subList(1, accounts.size());
+                List<StateEntry> accounts = truth.buckets().getFirst().entries();
+                List<StateEntry> fewer = accounts.subList(1, accounts.size());
                 List<Hash> roots = new ArrayList<>(truth.partRoots());
                 roots.set(truth.part(), new StateBucket(fewer).root());
                 return with(truth, fewer, truth.part(), roots);
@@ -57,7 +58,7 @@ class LargeBucketTest {
             Message.StateChunk tell(Message.StateChunk truth) {
                 return with(
                         truth,
-                        truth.buckets().getFirst().accounts(),
+                        truth.buckets().getFirst().entries(),
                         truth.part(),
                         truth.partRoots().subList(0, truth.part() + 1));
             }
@@ -65,7 +66,7 @@ class LargeBucketTest {
         ANOTHER_PART {
             @Override
             Message.StateChunk tell(Message.StateChunk truth) {
-                return with(truth, truth.buckets().getFirst().accounts(), truth.part() - 1, truth.partRoots());
+                return with(truth, truth.buckets().getFirst().entries(), truth.part() - 1, truth.partRoots());
             }
         },
         WHOLE {
@@ -78,7 +79,7 @@ class LargeBucketTest {
         abstract Message.StateChunk tell(Message.StateChunk truth);
 
         static Message.StateChunk with(
-                Message.StateChunk truth, List<AccountState> accounts, int part, List<Hash> roots) {
+                Message.StateChunk truth, List<StateEntry> accounts, int part, List<Hash> roots) {
             return new Message.StateChunk(
                     truth.block(), truth.first(), List.of(new StateBucket(accounts)), part, roots);
         }

@@ -12,6 +12,7 @@ import dev.rensa.protocol.state.AccountProof;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -75,9 +76,7 @@ public record AccountProofView(
                         null,
                         null,
                         null,
-                        bucket.accounts().stream()
-                                .map(other -> hex.formatHex(other.toBytes()))
-                                .toList(),
+                        bucket.leaves().stream().map(hex::formatHex).toList(),
                         hexes(statePath));
         };
     }
@@ -112,9 +111,9 @@ public record AccountProofView(
         }
         List<Hash> toState = hashes(statePath);
         if (bucket != null && index == null && bucketSize == null && bucketPath == null) {
-            List<AccountState> accounts =
-                    bucket.stream().map(AccountProofView::account).toList();
-            return new AccountProof.Absent(new StateBucket(accounts), toState);
+            List<StateEntry> entries =
+                    bucket.stream().map(AccountProofView::entry).toList();
+            return new AccountProof.Absent(new StateBucket(entries), toState);
         }
         if (bucket == null && index != null && bucketSize != null && bucketPath != null) {
             AccountState account = new AccountState(key, Amount.ofMon(balance), nextNonce);
@@ -129,8 +128,8 @@ public record AccountProofView(
         return values != null && values.stream().anyMatch(Objects::isNull);
     }
 
-    private static AccountState account(String hex) {
-        return ByteReader.decodeAll(HexFormat.of().parseHex(hex), AccountState::read);
+    private static StateEntry entry(String hex) {
+        return ByteReader.decodeAll(HexFormat.of().parseHex(hex), StateEntry::read);
     }
 
     private static List<Hash> hashes(List<String> hexes) {

@@ -6,6 +6,7 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.merkle.MerkleTree;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +123,19 @@ public final class Block {
     /** Bytes of the transactions alone, which the genesis limits. */
     public int transactionBytes() {
         return transactionBytes;
+    }
+
+    /**
+     * The sum of all fees.
+     *
+     * @throws ArithmeticException if it exceeds 2⁶³ − 1 mon, which no valid block does
+     */
+    public Amount fees() {
+        long mon = 0;
+        for (Transaction transaction : transactions) {
+            mon = Math.addExact(mon, transaction.fee().mon());
+        }
+        return Amount.ofMon(mon);
     }
 
     public BlockHeader header() {

@@ -39,13 +39,12 @@ public sealed interface AccountProof {
 
     /** The proof for an account out of its whole bucket. */
     static AccountProof of(PublicKey key, StateBucket bucket, List<Hash> statePath) {
-        List<AccountState> accounts = bucket.accounts();
         Optional<AccountState> account = bucket.find(key);
         if (account.isEmpty()) {
             return new Absent(bucket, statePath);
         }
-        List<byte[]> leaves = accounts.stream().map(AccountState::toBytes).toList();
-        return new Present(account.get(), MerkleTree.proveBytes(leaves, accounts.indexOf(account.get())), statePath);
+        int index = bucket.entries().indexOf(account.get());
+        return new Present(account.get(), MerkleTree.proveBytes(bucket.leaves(), index), statePath);
     }
 
     /**

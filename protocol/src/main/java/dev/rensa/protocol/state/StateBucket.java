@@ -7,37 +7,38 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * All accounts of one bucket.
+ * All entries of one bucket.
  *
- * @param accounts in the ascending order of their keys, all of the same bucket
+ * @param entries in the ascending order of their keys, all of the same bucket
  */
-public record StateBucket(List<AccountState> accounts) {
+public record StateBucket(List<StateEntry> entries) {
 
     /**
-     * A larger bucket is sent in parts of this many accounts (768 KiB). The last part may be smaller. Any bucket can
-     * become large, because senders choose the recipient keys. The size is a power of two, so that the roots of the
-     * parts combine to the bucket's root.
+     * A larger bucket is sent in parts of this many entries (768 KiB of accounts). The last part may be smaller. Any
+     * bucket can become large, because senders choose the recipient keys. The size is a power of two, so that the roots
+     * of the parts combine to the bucket's root.
      */
-    public static final int PART_ACCOUNTS = 16_384;
+    public static final int PART_ENTRIES = 16_384;
 
     /** Takes a copy of the list. */
     public StateBucket {
-        accounts = List.copyOf(accounts);
+        entries = List.copyOf(entries);
     }
 
     /**
-     * Reads a bucket or a part of one: a u31 count and that many accounts; bytes may follow.
+     * Reads a bucket or a part of one: a u31 count and that many entries; bytes may follow.
      *
      * @param bucket the bucket that they must lie in
-     * @throws MalformedException if there are more than {@link #PART_ACCOUNTS}, an account lies elsewhere, or they do
+     * @throws MalformedException if there are more than {@link #PART_ENTRIES}, an entry lies elsewhere, or they do
      *     not ascend
      */
     public static StateBucket read(ByteReader reader, int bucket) {
-        StateBucket read = new StateBucket(reader.readList(PART_ACCOUNTS, AccountState.BYTES, AccountState::read));
+        StateBucket read = new StateBucket(reader.readList(PART_ENTRIES, StateEntry.MIN_BYTES, StateEntry::read));
         if (!read.isOrdered(bucket)) {
             throw new MalformedException(
                     RejectionReason.NOT_CANONICAL,
@@ -47,33 +48,42 @@ public record StateBucket(List<AccountState> accounts) {
     }
 
     public void write(ByteWriter writer) {
-        writer.writeList(accounts, (w, account) -> account.write(w));
+        writer.writeList(entries, (w, entry) -> entry.write(w));
     }
 
     /** Bytes that {@link #write} takes. */
     public int size() {
-        return Integer.BYTES + accounts.size() * AccountState.BYTES;
+        return Integer.BYTES + entries.stream().mapToInt(StateEntry::size).sum();
+    }
+
+    /** The canonical bytes of each entry. */
+    public List<byte[]> leaves() {
+        return entries.stream().map(StateEntry::toBytes).toList();
     }
 
     /** RFC 6962 root over the leaves. */
     public Hash root() {
-        return MerkleTree.rootOfBytes(
-                accounts.stream().map(AccountState::toBytes).toList());
+        return MerkleTree.rootOfBytes(leaves());
     }
 
     /** The account with this key, if it is here. */
     public Optional<AccountState> find(PublicKey key) {
-        return accounts.stream().filter(account -> account.key().equals(key)).findFirst();
+        StateKey wanted = new AccountKey(key);
+        return entries.stream()
+                .filter(entry -> entry.stateKey().equals(wanted))
+                .findFirst()
+                .map(AccountState.class::cast);
     }
 
-    /** Whether all accounts lie in this bucket, ascend by key, and exist. */
+    /** Whether all entries lie in this bucket, ascend by key, and exist. */
     boolean isOrdered(int bucket) {
-        for (int i = 0; i < accounts.size(); i++) {
-            AccountState account = accounts.get(i);
-            boolean ascends = i == 0 || accounts.get(i - 1).key().compareTo(account.key()) < 0;
-            if (!ascends || account.bucket() != bucket || account.isEmpty()) {
+        byte[] previous = {};
+        for (StateEntry entry : entries) {
+            byte[] key = entry.stateKey().toBytes();
+            if (Arrays.compareUnsigned(previous, key) >= 0 || entry.stateKey().bucket() != bucket || entry.isEmpty()) {
                 return false;
             }
+            previous = key;
         }
         return true;
     }

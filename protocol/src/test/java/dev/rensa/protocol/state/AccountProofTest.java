@@ -62,8 +62,8 @@ class AccountProofTest {
     @Test
     void shouldNotHideAnAccountByLeavingItOutOrMovingIt() {
         List<Hash> path = roots.path(0xabcd);
-        StateBucket shortened = new StateBucket(List.of(bucket.accounts().getFirst()));
-        StateBucket reversed = new StateBucket(bucket.accounts().reversed());
+        StateBucket shortened = new StateBucket(List.of(bucket.entries().getFirst()));
+        StateBucket reversed = new StateBucket(bucket.entries().reversed());
 
         assertThat(new AccountProof.Absent(shortened, path).verify(SECOND, roots.stateRoot()))
                 .isEmpty();

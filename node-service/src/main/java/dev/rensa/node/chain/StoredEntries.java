@@ -2,10 +2,12 @@ package dev.rensa.node.chain;
 
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.merkle.MerkleTree;
-import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -14,53 +16,83 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts of a storage, bucket by bucket. */
-final class StoredAccounts {
+/** The state entries of a storage. The key and the value of a row together are the canonical bytes of an entry. */
+final class StoredEntries {
     /** Neighbouring buckets that one scan passes at most, so that nothing waits long for a scan to end. */
     private static final int MAX_RUN = 256;
 
-    private StoredAccounts() {}
+    private StoredEntries() {}
+
+    static StateEntry get(StorageReader reader, StateKey key) {
+        byte[] keyBytes = key.toBytes();
+        byte[] value = reader.get(Column.ACCOUNTS, keyBytes);
+        return value == null ? key.absent() : decode(keyBytes, value);
+    }
+
+    /** Adds entries to a batch, and returns their buckets. Empty entries are deleted. */
+    static BitSet stage(List<? extends StateEntry> entries, StorageBatch batch) {
+        BitSet buckets = new BitSet(BucketRoots.BUCKETS);
+        for (StateEntry entry : entries) {
+            byte[] key = entry.stateKey().toBytes();
+            buckets.set(bucketOf(key));
+            if (entry.isEmpty()) {
+                batch.delete(Column.ACCOUNTS, key);
+            } else {
+                batch.put(Column.ACCOUNTS, key, value(entry, key));
+            }
+        }
+        return buckets;
+    }
+
+    /** The part of an entry that is stored under its key. */
+    static byte[] value(StateEntry entry, byte[] key) {
+        return Arrays.copyOfRange(entry.toBytes(), key.length, entry.size());
+    }
+
+    static StateEntry decode(byte[] key, byte[] value) {
+        return decode(leaf(key, value));
+    }
 
     static StateBucket bucket(StorageReader reader, int bucket) {
         return range(reader, Records.bucket(bucket), endOf(bucket + 1));
     }
 
     /**
-     * The accounts of a bucket, empty if there are more than {@link StateBucket#PART_ACCOUNTS}: then no more are read.
+     * The entries of a bucket, empty if there are more than {@link StateBucket#PART_ENTRIES}: then no more are read.
      */
     static Optional<StateBucket> wholeBucket(StorageReader reader, int bucket) {
         List<byte[]> leaves = new ArrayList<>();
-        reader.scanWhile(Column.ACCOUNTS, Records.bucket(bucket), endOf(bucket + 1), (key, account) -> {
-            leaves.add(leaf(key, account));
-            return leaves.size() <= StateBucket.PART_ACCOUNTS;
+        reader.scanWhile(Column.ACCOUNTS, Records.bucket(bucket), endOf(bucket + 1), (key, value) -> {
+            leaves.add(leaf(key, value));
+            return leaves.size() <= StateBucket.PART_ENTRIES;
         });
-        return leaves.size() > StateBucket.PART_ACCOUNTS
+        return leaves.size() > StateBucket.PART_ENTRIES
                 ? Optional.empty()
                 : Optional.of(new StateBucket(
-                        leaves.stream().map(StoredAccounts::decode).toList()));
+                        leaves.stream().map(StoredEntries::decode).toList()));
     }
 
-    /** Accounts that lie in one bucket, from one key to before another. */
+    /** Entries that lie in one bucket, from one key to before another. */
     static StateBucket range(StorageReader reader, byte[] from, byte @Nullable [] until) {
-        List<AccountState> accounts = new ArrayList<>();
-        reader.scan(Column.ACCOUNTS, from, until, (key, account) -> accounts.add(decode(leaf(key, account))));
-        return new StateBucket(accounts);
+        List<StateEntry> entries = new ArrayList<>();
+        reader.scan(Column.ACCOUNTS, from, until, (key, value) -> entries.add(decode(key, value)));
+        return new StateBucket(entries);
     }
 
-    /** Visits each account of a bucket by its key and its leaf. */
+    /** Visits each entry of a bucket by its key and its leaf. */
     static void scanLeaves(StorageReader reader, int bucket, StorageReader.Visitor visitor) {
         reader.scan(
                 Column.ACCOUNTS,
                 Records.bucket(bucket),
                 endOf(bucket + 1),
-                (key, account) -> visitor.visit(key, leaf(key, account)));
+                (key, value) -> visitor.visit(key, leaf(key, value)));
     }
 
-    private static AccountState decode(byte[] leaf) {
-        return Records.decode(leaf, AccountState::read);
+    private static StateEntry decode(byte[] leaf) {
+        return Records.decode(leaf, StateEntry::read);
     }
 
-    /** The roots of some buckets; at most {@link StateBucket#PART_ACCOUNTS} accounts are in memory at a time. */
+    /** The roots of some buckets; at most {@link StateBucket#PART_ENTRIES} entries are in memory at a time. */
     static Map<Integer, Hash> roots(StorageReader reader, BitSet buckets) {
         Map<Integer, Hash> roots = new HashMap<>();
         for (int first = buckets.nextSetBit(0); first >= 0; ) {
@@ -86,11 +118,10 @@ final class StoredAccounts {
         return bucket == BucketRoots.BUCKETS ? null : Records.bucket(bucket);
     }
 
-    /** The column's key and value together form a leaf: key ‖ u64 balance ‖ u64 next nonce. */
-    private static byte[] leaf(byte[] key, byte[] account) {
-        byte[] leaf = new byte[key.length + account.length];
+    private static byte[] leaf(byte[] key, byte[] value) {
+        byte[] leaf = new byte[key.length + value.length];
         System.arraycopy(key, 0, leaf, 0, key.length);
-        System.arraycopy(account, 0, leaf, key.length, account.length);
+        System.arraycopy(value, 0, leaf, key.length, value.length);
         return leaf;
     }
 
@@ -106,16 +137,16 @@ final class StoredAccounts {
         }
 
         @Override
-        public void visit(byte[] key, byte[] account) {
+        public void visit(byte[] key, byte[] value) {
             int bucket = bucketOf(key);
             if (bucket != current) {
                 finish();
                 current = bucket;
             }
-            if (leaves.size() == StateBucket.PART_ACCOUNTS) {
+            if (leaves.size() == StateBucket.PART_ENTRIES) {
                 fold();
             }
-            leaves.add(leaf(key, account));
+            leaves.add(leaf(key, value));
         }
 
         private void fold() {

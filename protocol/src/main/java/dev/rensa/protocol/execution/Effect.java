@@ -1,0 +1,63 @@
+package dev.rensa.protocol.execution;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.List;
+
+/** One change of one account's balance. Effects follow from a transaction or a block alone, without a state. */
+public sealed interface Effect {
+
+    /** The effects of a transaction, in the order in which they are applied. */
+    static List<Effect> of(Transaction transaction) {
+        return List.of(
+                new Debit(transaction.sender(), transaction.amount(), transaction.fee()),
+                new Credit(transaction.recipient(), transaction.amount()));
+    }
+
+    /**
+     * The effect that follows a block's transactions: its miner receives the subsidy and all fees.
+     *
+     * @throws ArithmeticException if they exceed 2⁶³ − 1 mon, which they do in no valid block
+     */
+    static Credit reward(Block block, Amount subsidy) {
+        return new Credit(block.header().miner(), subsidy.plus(block.fees()));
+    }
+
+    /** The signed change that a transaction makes to the balance of an account, in mon. */
+    static long changeMon(Transaction transaction, PublicKey account) {
+        return of(transaction).stream()
+                .filter(effect -> effect.account().equals(account))
+                .mapToLong(Effect::changeMon)
+                .sum();
+    }
+
+    PublicKey account();
+
+    /** The signed change of the account's balance, in mon. */
+    long changeMon();
+
+    /** An account pays an amount and a fee. */
+    record Debit(PublicKey account, Amount amount, Amount fee) implements Effect {
+
+        /** Amount plus fee. */
+        public long costMon() {
+            return Math.addExact(amount.mon(), fee.mon());
+        }
+
+        @Override
+        public long changeMon() {
+            return -costMon();
+        }
+    }
+
+    /** An account receives an amount. */
+    record Credit(PublicKey account, Amount amount) implements Effect {
+
+        @Override
+        public long changeMon() {
+            return amount.mon();
+        }
+    }
+}

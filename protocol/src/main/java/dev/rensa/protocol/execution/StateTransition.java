@@ -1,0 +1,122 @@
+package dev.rensa.protocol.execution;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies transactions and blocks to a state (docs/protocol.md §4 and §5). The result depends on the arguments alone,
+ * and a rejection leaves the state unchanged.
+ */
+public final class StateTransition {
+
+    private StateTransition() {}
+
+    /** Applies a transaction completely or not at all. */
+    public static ExecutionResult apply(Transaction transaction, StateOverlay state) {
+        List<Effect> effects = Effect.of(transaction);
+        Optional<Rejection> rejection = state.atomically(() -> {
+            Optional<Rejection> broken = useNonce(transaction, state);
+            for (int i = 0; broken.isEmpty() && i < effects.size(); i++) {
+                broken = applyEffect(effects.get(i), state);
+            }
+            return broken;
+        });
+        return rejection.isEmpty()
+                ? new ExecutionResult.Applied(effects)
+                : new ExecutionResult.Rejected(rejection.get());
+    }
+
+    /** Applies a block completely or not at all, and says which rule its first wrong transaction breaks. */
+    public static Optional<Rejection> apply(Block block, Amount subsidy, StateOverlay state) {
+        state.preload(keysOf(block));
+        return state.atomically(() -> {
+            // R-B4: transactions are applied in order, each on the state after the ones before it.
+            List<Transaction> transactions = block.transactions();
+            for (int i = 0; i < transactions.size(); i++) {
+                if (apply(transactions.get(i), state) instanceof ExecutionResult.Rejected(Rejection why)) {
+                    return Optional.of(
+                            why.reason() == RejectionReason.MONEY_OVERFLOW
+                                    ? why
+                                    : invalidTransaction(i, transactions.get(i), why));
+                }
+            }
+            // R-B5: the miner is paid after the last transaction, so it cannot spend the reward in the same block.
+            try {
+                return applyEffect(Effect.reward(block, subsidy), state);
+            } catch (ArithmeticException _) {
+                return overflow("the reward of the block");
+            }
+        });
+    }
+
+    /** The keys of all entries that a block may change. Keys may repeat. */
+    public static List<StateKey> keysOf(Block block) {
+        List<StateKey> keys = new ArrayList<>(2 * block.transactions().size() + 1);
+        for (Transaction transaction : block.transactions()) {
+            for (Effect effect : Effect.of(transaction)) {
+                keys.add(new AccountKey(effect.account()));
+            }
+        }
+        keys.add(new AccountKey(block.header().miner()));
+        return keys;
+    }
+
+    /**
+     * The rejection of a block for one of its transactions. It is always the miner's fault. The block's reason is
+     * therefore always the same, and the message includes the transaction's reason.
+     */
+    public static Rejection invalidTransaction(int index, Transaction transaction, Rejection why) {
+        return new Rejection(
+                RejectionReason.INVALID_TRANSACTION,
+                "transaction " + index + " (" + transaction.id() + ") is rejected as " + why);
+    }
+
+    /** R-T3: a sender's transactions follow one another without gap or repetition. */
+    private static Optional<Rejection> useNonce(Transaction transaction, StateOverlay state) {
+        AccountState sender = state.account(transaction.sender());
+        if (transaction.nonce() != sender.nextNonce()) {
+            return reject(
+                    transaction.nonce() < sender.nextNonce()
+                            ? RejectionReason.NONCE_TOO_LOW
+                            : RejectionReason.NONCE_GAP,
+                    "its nonce is " + transaction.nonce() + ", its sender's next is " + sender.nextNonce());
+        }
+        state.put(new AccountState(sender.key(), sender.balance(), sender.nextNonce() + 1));
+        return Optional.empty();
+    }
+
+    private static Optional<Rejection> applyEffect(Effect effect, StateOverlay state) {
+        AccountState account = state.account(effect.account());
+        long balanceMon = account.balance().mon() + effect.changeMon();
+        if (balanceMon >= 0) {
+            state.put(new AccountState(account.key(), Amount.ofMon(balanceMon), account.nextNonce()));
+            return Optional.empty();
+        }
+        return switch (effect) {
+            // R-T9: the balance covers amount and fee.
+            case Effect.Debit debit ->
+                reject(
+                        RejectionReason.INSUFFICIENT_FUNDS,
+                        "amount and fee are " + debit.costMon() + " mon, its sender has " + account.balance());
+            case Effect.Credit _ -> overflow("the balance of account " + account.key());
+        };
+    }
+
+    /** The genesis limits the total supply, so this only protects the ledger against a bug. */
+    private static Optional<Rejection> overflow(String what) {
+        return reject(RejectionReason.MONEY_OVERFLOW, what + " would exceed 2^63 - 1 mon");
+    }
+
+    private static Optional<Rejection> reject(RejectionReason reason, String detail) {
+        return Optional.of(new Rejection(reason, detail));
+    }
+}
