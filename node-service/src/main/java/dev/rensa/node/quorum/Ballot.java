@@ -91,14 +91,25 @@ final class Ballot {
      * Why a change could stop the network.
      *
      * @param isRunning whether a key is this node's or a peer's
+     * @param newcomer a validator that was added and has not voted. After another change it would have to wait like one
+     *     that has lost its votes
      */
     static Optional<Rejection> riskOf(
-            PublicKey key, boolean shouldBeValidator, Validators validators, Predicate<PublicKey> isRunning) {
+            PublicKey key,
+            boolean shouldBeValidator,
+            Validators validators,
+            Predicate<PublicKey> isRunning,
+            Optional<PublicKey> newcomer) {
         if (validators.contains(key) == shouldBeValidator || !validators.canChangeBy(key)) {
             return Optional.empty();
         }
         if (shouldBeValidator && !isRunning.test(key)) {
             return unsafe("no connected node has the key " + key.toHex() + ": check the key and start its node");
+        }
+        Optional<PublicKey> absent = newcomer.filter(added -> !added.equals(key) && !isRunning.test(added));
+        if (absent.isPresent()) {
+            return unsafe("the validator " + absent.get().toHex()
+                    + " was added last, has not voted and is not connected: start it or remove it first");
         }
         Validators after = validators.changedBy(key);
         long reached = after.keys().stream().filter(isRunning).count();

@@ -29,6 +29,9 @@ public final class FinalityReader {
     /** Maximum distance to the next certificate: the number of headers in one peer response. */
     private static final int MAX_HEADERS = 2_000;
 
+    /** More blocks than the most validators need to propose one each. */
+    private static final int RECENT_BLOCKS = 100;
+
     private final ChainView chain;
     private final VotingConsensus consensus;
 
@@ -117,6 +120,17 @@ public final class FinalityReader {
             blocks++;
         }
         return new Attendances(blocks, Map.copyOf(counts));
+    }
+
+    /** The validator that the last change has added, unless one of the newest blocks shows that it takes part. */
+    Optional<PublicKey> newcomerWithoutVotes() {
+        List<Epochs.End> ends = consensus.epochs().ends();
+        return Optional.ofNullable(ends.isEmpty() ? null : ends.getLast().key())
+                .filter(consensus.state().validators()::contains)
+                .filter(key -> {
+                    Participation part = newest(RECENT_BLOCKS).of(key);
+                    return part.proposed() + part.voted() == 0;
+                });
     }
 
     /**

@@ -195,7 +195,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 key,
                 shouldBeValidator,
                 consensus.state().validators(),
-                any -> any.equals(self.key()) || peers.isConnected(any));
+                any -> any.equals(self.key()) || peers.isConnected(any),
+                new FinalityReader(chain, consensus).newcomerWithoutVotes());
     }
 
     /** Allows a validator to vote without its history. The operator confirms that it cannot contradict itself. */
@@ -254,7 +255,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             }
             case Message.BlockTransactions answer when proposals.received(link, answer) -> {}
             case Message.GetBlockTransactions request
-            when candidate(request.block()).isPresent() ->
+            when peers.isValidator(link) && candidate(request.block()).isPresent() ->
                 link.send(Proposals.answer(request, candidate(request.block()).orElseThrow()));
             default -> {
                 consensus.offer(peer.offered());
@@ -288,6 +289,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public boolean isNewValidator() {
         return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
+    }
+
+    @Override
+    public boolean isAtEndOfEpoch() {
+        return consensus.epochs().isEnd(height());
     }
 
     @Override

@@ -158,7 +158,7 @@ final class Validator {
                 return false;
             }
             permit.heardOwnVote(slot);
-        } else if (permit.isGranted() && isNew && slot >= own.fromSlot() && !isHalted) {
+        } else if (permit.isGranted() && isNew && slot >= own.fromSlot() && !isAlwaysSkipped(slot) && !isHalted) {
             isHalted = true;
             events.keyUsedElsewhere(vote);
         }
@@ -221,14 +221,15 @@ final class Validator {
     private boolean vote() {
         List<Vote> cast = new ArrayList<>();
         slots().notarized().forEach((slot, block) -> {
-            if (slot >= own.fromSlot() && mayEnd(slot) && candidates.contains(block)) {
+            if (!isAlwaysSkipped(slot) && slot >= own.fromSlot() && mayEnd(slot) && candidates.contains(block)) {
                 cast.add(sign(slot, VoteKind.FINALIZE, block));
             }
         });
         long slot = slots().current();
         boolean isLeader = validators().leader(slot).equals(self);
-        Optional<BlockHash> proposal =
-                own.has(slot, VoteKind.NOTARIZE) ? Optional.empty() : isLeader ? ownProposal() : leadersProposal();
+        Optional<BlockHash> proposal = own.has(slot, VoteKind.NOTARIZE) || isAlwaysSkipped(slot)
+                ? Optional.empty()
+                : isLeader ? ownProposal() : leadersProposal();
         proposal.ifPresent(hash -> cast.add(sign(slot, VoteKind.NOTARIZE, hash)));
         if (mayEnd(slot) && isOverdue()) {
             cast.add(sign(slot, VoteKind.SKIP, BlockHash.ZERO));
@@ -247,6 +248,14 @@ final class Validator {
         node.broadcast(new QuorumMessage.Votes(cast));
         cast.forEach(tally::count);
         return true;
+    }
+
+    /**
+     * The first slot after a change of the validators has only <i>skip</i> votes. A validator can vote there before any
+     * other knows of the change, so after a lost volume no answer tells it of that vote. It can only repeat it.
+     */
+    private boolean isAlwaysSkipped(long slot) {
+        return slot == slots().finalSlot() + 1 && node.isAtEndOfEpoch();
     }
 
     /** A validator votes either to skip a slot or to finalize in it, and only once. */
@@ -322,7 +331,8 @@ final class Validator {
         long slot = slots().current();
         PublicKey leader = validators().leader(slot);
         boolean isAbsent = !leader.equals(self) && tally.attendance().isAbsent(leader, slot, validators());
-        return timer.hasExpired(slots(), isAbsent)
+        return isAlwaysSkipped(slot)
+                || timer.hasExpired(slots(), isAbsent)
                 || slots().at(slot).count(VoteKind.SKIP) > validators().tolerated();
     }
 

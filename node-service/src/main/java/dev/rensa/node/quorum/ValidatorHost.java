@@ -25,6 +25,9 @@ interface ValidatorHost {
     /** Whether the head is the block that made this node a validator. */
     boolean isNewValidator();
 
+    /** Whether the head is a block that changed the validators. */
+    boolean isAtEndOfEpoch();
+
     /** Whether transactions wait for a block, or this node wants to change the validators. */
     boolean hasWork();
 

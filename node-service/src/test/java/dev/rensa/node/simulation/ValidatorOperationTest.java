@@ -60,6 +60,24 @@ class ValidatorOperationTest {
     }
 
     @Test
+    void shouldWarnOfAnotherChangeWhileTheNewValidatorIsAwayAndHasNotVoted() {
+        QuorumNode quorum = start(5).quorum().orElseThrow();
+        SimulatedNode added = world.nodes().getLast();
+        added.kill();
+        world.vote(key(4), true).await("it is added", () -> first().validators().size() == 5);
+
+        assertThat(quorum.riskOf(key(3), false)).map(Rejection::reason).contains(RejectionReason.UNSAFE_CHANGE);
+        assertThat(quorum.riskOf(key(4), false)).isEmpty();
+
+        added.start();
+        world.transferEvery(500).awaitFinalBlocks(15);
+        added.kill();
+        world.runFor(1_000);
+
+        assertThat(quorum.riskOf(key(3), false)).isEmpty();
+    }
+
+    @Test
     void shouldDateBlocksByTheOtherValidatorsIfItsClockIsWrong() {
         start(4).setClock(540_000);
         world.runFor(100);

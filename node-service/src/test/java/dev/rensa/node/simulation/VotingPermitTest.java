@@ -75,6 +75,45 @@ class VotingPermitTest {
         assertThat(scene.isVoting()).isTrue();
     }
 
+    /** It may have lost a vote of that slot, which no other validator could tell it of. */
+    @Test
+    void shouldOnlySkipTheFirstSlotOfAnEpoch() {
+        scene.changeValidators(NEWCOMER.publicKey());
+        scene.others.add(new ScriptedValidator(scene.world, NEWCOMER));
+        long first = node.slot();
+
+        Block block = scene.propose(scene.block());
+
+        assertThat(scene.hasVoted(first, SKIP, BlockHash.ZERO)).isTrue();
+        assertThat(scene.hasVoted(first, NOTARIZE, block.hash())).isFalse();
+    }
+
+    @Test
+    void shouldNotFinalizeInTheFirstSlotOfAnEpoch() {
+        scene.changeValidators(NEWCOMER.publicKey());
+        scene.others.add(new ScriptedValidator(scene.world, NEWCOMER));
+        long first = node.slot();
+        Block block = scene.block();
+
+        scene.decide(first, NOTARIZE, block.hash());
+        scene.tell(scene.peer, ScriptedValidator.whole(block));
+        scene.decide(first + 1, NOTARIZE, block.hash());
+
+        assertThat(scene.hasVoted(first + 1, FINALIZE, block.hash())).isTrue();
+        assertThat(scene.hasVoted(first, FINALIZE, block.hash())).isFalse();
+    }
+
+    @Test
+    void shouldGoOnIfAPeerReturnsItsLostVoteOfTheFirstSlotOfAnEpoch() {
+        scene.changeValidators(NEWCOMER.publicKey());
+        Vote lost = Vote.sign(
+                scene.statement(node.slot(), SKIP, BlockHash.ZERO), node.chain().networkHash(), SimulatedNode.keyOf(0));
+
+        scene.tell(scene.peer, ConsensusMessages.votes(lost));
+
+        assertThat(scene.isVoting()).isTrue();
+    }
+
     @Test
     void shouldKeepAskingWhileSlotsPassQuickly() {
         loseVolume();
