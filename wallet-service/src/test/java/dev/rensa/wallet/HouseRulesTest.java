@@ -17,12 +17,24 @@ class HouseRulesTest extends PackageRules {
             Map.entry("node", Set.of()),
             Map.entry("received", Set.of("key")),
             Map.entry("transfer", Set.of("key", "node", "received")),
+            Map.entry("payment", Set.of("problem", "access", "key", "policy", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("key")),
             Map.entry("store", Set.of("access", "key", "policy", "received", "transfer", "webhook", "backup")),
             Map.entry(
                     "api",
-                    Set.of("problem", "access", "key", "policy", "sheet", "node", "received", "transfer", "webhook", "backup")),
+                    Set.of(
+                            "problem",
+                            "access",
+                            "key",
+                            "policy",
+                            "sheet",
+                            "node",
+                            "received",
+                            "transfer",
+                            "payment",
+                            "webhook",
+                            "backup")),
             Map.entry("web", Set.of("api")),
             Map.entry(
                     "app",
@@ -35,6 +47,7 @@ class HouseRulesTest extends PackageRules {
                             "transfer",
                             "webhook",
                             "backup",
+                            "payment",
                             "store",
                             "api")));
 

@@ -10,6 +10,8 @@ import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Restoration;
@@ -56,9 +58,8 @@ public class BackupResource {
 
     private final Backups backups;
     private final Restoration restoration;
-    private final TransferService service;
+    private final Nodes nodes;
     private final AccountViews accounts;
-    private final Presenter presenter;
     private final Wallets wallets;
     private final Faucet faucet;
     private final PolicyStore policies;
@@ -69,23 +70,21 @@ public class BackupResource {
     /** Only one runs at a time, because each uses the disk and 64 MiB for key derivation. */
     private final Semaphore turn = new Semaphore(1);
 
-    public BackupResource(
+    BackupResource(
+            Nodes nodes,
             Backups backups,
             Restoration restoration,
-            TransferService service,
             AccountViews accounts,
-            Presenter presenter,
             Wallets wallets,
             Faucet faucet,
             PolicyStore policies,
             KeyRing ring,
             AuditLog audit,
             Caller caller) {
+        this.nodes = nodes;
         this.backups = backups;
         this.restoration = restoration;
-        this.service = service;
         this.accounts = accounts;
-        this.presenter = presenter;
         this.wallets = wallets;
         this.faucet = faucet;
         this.policies = policies;
@@ -182,11 +181,10 @@ public class BackupResource {
     @APIResponse(responseCode = "200", description = "The numbers of released and of still held transfers")
     @APIResponse(responseCode = "503", description = "no-node")
     public BackupViews.ReleasedView release() {
-        BlockHash network = service.network().hash();
+        BlockHash network = nodes.requireNetwork().hash();
         List<PublicKey> senders = WriterReplies.await(restoration.senders(network));
         Map<PublicKey, AccountView> views = new HashMap<>();
-        List<AccountView> seen =
-                accounts.getAll(senders.stream().map(presenter::address).toList());
+        List<AccountView> seen = accounts.getAll(senders);
         for (int i = 0; i < senders.size(); i++) {
             views.put(senders.get(i), seen.get(i));
         }

@@ -1,12 +1,10 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.StoreException;
-import dev.rensa.wallet.transfer.WriterTimeoutException;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Faucet;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.Consumes;
@@ -31,13 +29,15 @@ import org.jspecify.annotations.Nullable;
 public class FaucetResource {
 
     private final Faucet faucet;
-    private final TransferService service;
+    private final Nodes nodes;
+    private final PaymentReader reader;
     private final Presenter presenter;
     private final Caller caller;
 
-    public FaucetResource(Faucet faucet, TransferService service, Presenter presenter, Caller caller) {
+    FaucetResource(Nodes nodes, PaymentReader reader, Faucet faucet, Presenter presenter, Caller caller) {
+        this.nodes = nodes;
+        this.reader = reader;
         this.faucet = faucet;
-        this.service = service;
         this.presenter = presenter;
         this.caller = caller;
     }
@@ -58,36 +58,15 @@ public class FaucetResource {
             @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
             Requests.@Nullable NewDrip body) {
         Requests.NewDrip request = RequestReader.body(body);
-        service.network();
-        Wallet wallet = faucet.wallet()
-                .orElseThrow(() -> new ProblemException(
-                        WalletProblem.FAUCET_OFF,
-                        "the faucet is available only on the development network, with "
-                                + "rensa.wallet.faucet.enabled=true"));
-        var recipient = RequestReader.address(
-                request.address(), "address", service.network().addressPrefix());
+        String prefix = nodes.requireNetwork().addressPrefix();
+        Wallet wallet = faucet.requireWallet();
+        PublicKey recipient = RequestReader.address(request.address(), "address", prefix);
         Amount amount = RequestReader.amount(request.amount(), request.coins());
         String name = RequestReader.idempotencyKey(key);
         Requests.NewTransfer drip = Requests.NewTransfer.of(request.address(), request.amount(), request.coins());
         String client = caller.actor();
-        boolean counted = !service.isRepeated(wallet, name);
-        if (counted) {
-            faucet.take(client, recipient, amount);
-        }
-        try {
-            Acceptance acceptance = service.transfer(service.read(wallet, drip, name, client));
-            if (counted && acceptance.replayed()) {
-                faucet.giveBack(client, recipient, amount);
-            }
-            return WalletTransferResource.accepted(acceptance, presenter);
-        } catch (StoreException | WriterTimeoutException e) {
-            // The transfer may still have been paid.
-            throw e;
-        } catch (RuntimeException e) {
-            if (counted) {
-                faucet.giveBack(client, recipient, amount);
-            }
-            throw e;
-        }
+        return WalletTransferResource.accepted(
+                faucet.send(client, recipient, amount, name, () -> reader.transfer(wallet, drip, name, client)),
+                presenter);
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.FeesView.FeeEstimateView;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.node.Nodes;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.GET;
@@ -21,11 +22,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "transfers")
 public class FeeResource {
 
-    private final TransferService service;
+    private final Nodes nodes;
     private final Fees fees;
 
-    public FeeResource(TransferService service, Fees fees) {
-        this.service = service;
+    FeeResource(Nodes nodes, Fees fees) {
+        this.nodes = nodes;
         this.fees = fees;
     }
 
@@ -40,7 +41,7 @@ public class FeeResource {
             description = "The fee in mon is `feePerKib` * (`transferBytes` + bytes of the memo) / 1024, rounded up,"
                     + " and at least `minimumFee`.")
     public FeeRateList get() {
-        long spacingMillis = service.network().spacingMillis();
+        long spacingMillis = nodes.requireNetwork().spacingMillis();
         FeesView current = fees.current();
         return new FeeRateList(
                 current.minimumFee(),

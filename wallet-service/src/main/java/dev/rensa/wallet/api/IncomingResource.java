@@ -30,12 +30,12 @@ public class IncomingResource {
 
     private static final int MAX_LISTED = 100;
 
-    private final TransferService service;
+    private final WalletLookup lookup;
     private final PendingTransactions pending;
     private final Presenter presenter;
 
-    public IncomingResource(TransferService service, PendingTransactions pending, Presenter presenter) {
-        this.service = service;
+    IncomingResource(WalletLookup lookup, PendingTransactions pending, Presenter presenter) {
+        this.lookup = lookup;
         this.pending = pending;
         this.presenter = presenter;
     }
@@ -58,7 +58,7 @@ public class IncomingResource {
     @APIResponse(responseCode = "200", description = "The pending payments")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public IncomingList list(@PathParam("id") String id) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         PendingTransactions.Reading reading = pending.get();
         Map<String, Integer> accounts = wallet.accounts().stream()
                 .collect(Collectors.toMap(account -> presenter.address(account.key()), Account::index, Math::min));

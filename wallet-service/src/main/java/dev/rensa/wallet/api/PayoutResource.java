@@ -2,6 +2,8 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
@@ -50,14 +52,27 @@ public class PayoutResource {
 
     private static final int DEFAULT_LIST = 20;
 
-    private final TransferService service;
+    private final PayoutSubmitter payouts;
+    private final WalletLookup lookup;
+    private final PaymentReader reader;
+    private final Nodes nodes;
     private final PayoutStore store;
     private final Presenter presenter;
     private final Caller caller;
 
-    public PayoutResource(TransferService service, PayoutStore store, Presenter presenter, Caller caller) {
+    PayoutResource(
+            PayoutSubmitter payouts,
+            WalletLookup lookup,
+            PaymentReader reader,
+            Nodes nodes,
+            PayoutStore store,
+            Presenter presenter,
+            Caller caller) {
+        this.payouts = payouts;
+        this.lookup = lookup;
+        this.reader = reader;
+        this.nodes = nodes;
         this.caller = caller;
-        this.service = service;
         this.store = store;
         this.presenter = presenter;
     }
@@ -94,7 +109,7 @@ public class PayoutResource {
                             + "or urgency");
         }
         return accept(
-                service.wallet(id),
+                lookup.wallet(id),
                 key,
                 RequestReader.index(request.account()),
                 lines.stream().map(PayoutReader.Line::of).toList());
@@ -119,13 +134,13 @@ public class PayoutResource {
             @Context HttpHeaders headers,
             byte @Nullable [] body) {
         return accept(
-                service.wallet(id),
+                lookup.wallet(id),
                 key,
                 RequestReader.parameter(account, "account", 0, 0, Wallet.MAX_ACCOUNTS),
                 PayoutReader.table(
                         RequestReader.body(body),
                         headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER),
-                        service.network().coinSymbol()));
+                        nodes.requireNetwork().coinSymbol()));
     }
 
     /** Hidden, because generators of clients do not know the media type. The operation above names it. */
@@ -152,10 +167,10 @@ public class PayoutResource {
             @PathParam("id") String id,
             @QueryParam("before") @Nullable String before,
             @QueryParam("limit") @Nullable String limit) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         int size = RequestReader.parameter(limit, "limit", DEFAULT_LIST, 1, MAX_LIST);
-        List<Payout> page =
-                store.list(service.network().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
+        List<Payout> page = store.list(
+                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
         return new Views.PayoutList(
                 page.stream().map(this::view).toList(),
                 page.size() < size ? null : page.getLast().id().value());
@@ -173,10 +188,11 @@ public class PayoutResource {
             @PathParam("payoutId") String payoutId,
             @QueryParam("from") @Nullable String from,
             @QueryParam("limit") @Nullable String limit) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         Payout payout = store.find(new TransferId(payoutId))
                 .filter(found -> found.wallet().equals(wallet.id()))
-                .orElseThrow(() -> new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
+                .orElseThrow(() ->
+                        new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
         int first = RequestReader.parameter(from, "from", 0, 0, Payout.MAX_LINES);
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
         List<Transfer> lines = store.lines(payout.id(), first, size);
@@ -191,9 +207,10 @@ public class PayoutResource {
     private Response accept(Wallet wallet, @Nullable String key, int account, List<PayoutReader.Line> lines) {
         String name = RequestReader.idempotencyKey(key);
         if (name == null) {
-            throw ProblemException.malformed("a payout needs an Idempotency-Key: without one a repeated request pays twice");
+            throw ProblemException.malformed(
+                    "a payout needs an Idempotency-Key: without one a repeated request pays twice");
         }
-        Payouts.Accepted accepted = service.payout(wallet, account, lines, name, caller.actor());
+        Payouts.Accepted accepted = payouts.submit(reader.payout(wallet, account, lines, name, caller.actor()));
         return Response.accepted(view(accepted.payout()))
                 .header(
                         "Location",

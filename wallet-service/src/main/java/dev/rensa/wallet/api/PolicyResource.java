@@ -32,15 +32,14 @@ import org.jspecify.annotations.Nullable;
 public class PolicyResource {
 
     private final PolicyStore policies;
-    private final TransferService service;
+    private final WalletLookup lookup;
     private final Presenter presenter;
     private final AuditLog audit;
     private final Caller caller;
 
-    public PolicyResource(
-            PolicyStore policies, TransferService service, Presenter presenter, AuditLog audit, Caller caller) {
+    PolicyResource(WalletLookup lookup, PolicyStore policies, Presenter presenter, AuditLog audit, Caller caller) {
+        this.lookup = lookup;
         this.policies = policies;
-        this.service = service;
         this.presenter = presenter;
         this.audit = audit;
         this.caller = caller;
@@ -52,7 +51,7 @@ public class PolicyResource {
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public PolicyViews.PolicyView get(@PathParam("id") String id) {
-        return view(policies.find(service.wallet(id).id().value()).orElse(Policy.NONE));
+        return view(policies.find(lookup.wallet(id).id().value()).orElse(Policy.NONE));
     }
 
     @PUT
@@ -63,7 +62,7 @@ public class PolicyResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "permits-everybody")
     public PolicyViews.PolicyView put(@PathParam("id") String id, PolicyViews.@Nullable PolicyView body) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         PolicyViews.PolicyView request = RequestReader.body(body);
         requireNoOpening(wallet, request.recipients());
         Policy policy = new Policy(
@@ -120,7 +119,8 @@ public class PolicyResource {
 
     private static @Nullable Long atLeastZero(@Nullable Long value, String field) {
         if (value != null && value < 0) {
-            throw ProblemException.malformed("the field `" + field + "` must not be below 0; leave it out for no limit");
+            throw ProblemException.malformed(
+                    "the field `" + field + "` must not be below 0; leave it out for no limit");
         }
         return value;
     }

@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -35,12 +36,14 @@ public class ReceivedResource {
     private static final int MAX_PAGE = 1000;
     private static final int DEFAULT_PAGE = 50;
 
-    private final TransferService service;
+    private final WalletLookup lookup;
+    private final Nodes nodes;
     private final ReceivedStore store;
     private final Presenter presenter;
 
-    public ReceivedResource(TransferService service, ReceivedStore store, Presenter presenter) {
-        this.service = service;
+    ReceivedResource(WalletLookup lookup, Nodes nodes, ReceivedStore store, Presenter presenter) {
+        this.lookup = lookup;
+        this.nodes = nodes;
         this.store = store;
         this.presenter = presenter;
     }
@@ -59,10 +62,10 @@ public class ReceivedResource {
             @QueryParam("account") @Nullable String account,
             @QueryParam("before") @Nullable String before,
             @QueryParam("limit") @Nullable String limit) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         PublicKey key = account == null ? null : account(wallet, account).key();
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        BlockHash network = service.network().hash();
+        BlockHash network = nodes.requireNetwork().hash();
         List<ReceivedPayment> page =
                 store.list(network, wallet.id(), key, before == null ? null : find(network, wallet, before), size);
         return new ReceivedViews.ReceivedPage(
@@ -77,8 +80,8 @@ public class ReceivedResource {
     @APIResponse(responseCode = "200", description = "The payment")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payment")
     public ReceivedViews.ReceivedView get(@PathParam("id") String id, @PathParam("paymentId") String paymentId) {
-        Wallet wallet = service.wallet(id);
-        return presenter.received(find(service.network().hash(), wallet, paymentId));
+        Wallet wallet = lookup.wallet(id);
+        return presenter.received(find(nodes.requireNetwork().hash(), wallet, paymentId));
     }
 
     private ReceivedPayment find(BlockHash network, Wallet wallet, String id) {
@@ -91,8 +94,8 @@ public class ReceivedResource {
 
     private static Account account(Wallet wallet, String index) {
         return wallet.account(RequestReader.parameter(index, "account", 0, 0, Wallet.MAX_ACCOUNTS))
-                .orElseThrow(
-                        () -> new ProblemException(WalletProblem.UNKNOWN_ACCOUNT, "this wallet has no account with this index"));
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.UNKNOWN_ACCOUNT, "this wallet has no account with this index"));
     }
 
     private static ProblemException unknown() {

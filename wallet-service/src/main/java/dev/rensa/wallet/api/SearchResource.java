@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -23,11 +24,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "received")
 public class SearchResource {
 
-    private final TransferService service;
+    private final Nodes nodes;
     private final ReceivedStore store;
 
-    public SearchResource(TransferService service, ReceivedStore store) {
-        this.service = service;
+    SearchResource(Nodes nodes, ReceivedStore store) {
+        this.nodes = nodes;
         this.store = store;
     }
 
@@ -35,7 +36,7 @@ public class SearchResource {
     @RolesAllowed("reader")
     @Operation(summary = "Returns the progress of the search through older blocks")
     public ReceivedViews.SearchView get() {
-        return view(service.network().hash());
+        return view(nodes.requireNetwork().hash());
     }
 
     @POST
@@ -51,7 +52,7 @@ public class SearchResource {
             content = @Content(schema = @Schema(implementation = ReceivedViews.SearchView.class)))
     @APIResponse(responseCode = "503", description = "no-node")
     public Response start() {
-        BlockHash network = service.network().hash();
+        BlockHash network = nodes.requireNetwork().hash();
         store.requestSearch(network);
         return Response.accepted(view(network)).build();
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.transfer.TransferWriter;
 import io.quarkus.vertx.http.Compressed;

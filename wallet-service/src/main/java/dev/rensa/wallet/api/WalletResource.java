@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
@@ -41,7 +42,7 @@ public class WalletResource {
     private static final int DEFAULT_PAGE = 100;
 
     private final Wallets wallets;
-    private final TransferService service;
+    private final WalletLookup lookup;
     private final AccountViews accounts;
     private final Presenter presenter;
     private final WalletMaker maker;
@@ -50,19 +51,19 @@ public class WalletResource {
     private final AuditLog audit;
     private final Caller caller;
 
-    public WalletResource(
+    WalletResource(
+            WalletLookup lookup,
             Wallets wallets,
-            TransferService service,
             AccountViews accounts,
             Presenter presenter,
             Nodes nodes,
             ReceivedStore received,
             AuditLog audit,
             Caller caller) {
+        this.lookup = lookup;
         this.nodes = nodes;
         this.received = received;
         this.wallets = wallets;
-        this.service = service;
         this.accounts = accounts;
         this.presenter = presenter;
         this.maker = new WalletMaker(wallets, presenter);
@@ -129,14 +130,11 @@ public class WalletResource {
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public Views.WalletView get(@PathParam("id") String id) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         try {
-            service.network();
             return presenter.wallet(
                     wallet,
-                    accounts.getAll(wallet.accounts().stream()
-                            .map(account -> presenter.address(account.key()))
-                            .toList()));
+                    accounts.getAll(wallet.accounts().stream().map(Account::key).toList()));
         } catch (NodeUnavailableException e) {
             return presenter.walletWithoutBalance(wallet, String.valueOf(e.getMessage()));
         }
@@ -150,10 +148,10 @@ public class WalletResource {
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public Views.WalletView rename(@PathParam("id") String id, KeyViews.@Nullable NewLabel body) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         wallets.rename(
                 wallet.id(), RequestReader.label(RequestReader.body(body).label(), "label", Wallet.MAX_LABEL_LENGTH));
-        return presenter.wallet(service.wallet(id), (String) null);
+        return presenter.wallet(lookup.wallet(id), (String) null);
     }
 
     @POST
@@ -168,11 +166,12 @@ public class WalletResource {
     @APIResponse(responseCode = "409", description = "too-many-accounts, watch-only or wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
     public Response addAccount(@PathParam("id") String id) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         if (wallet.accounts().size() >= Wallet.MAX_ACCOUNTS) {
-            throw new ProblemException(WalletProblem.TOO_MANY_ACCOUNTS, "a wallet has at most " + Wallet.MAX_ACCOUNTS + " accounts");
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_ACCOUNTS, "a wallet has at most " + Wallet.MAX_ACCOUNTS + " accounts");
         }
-        TransferService.requireKeys(wallet);
+        WalletLookup.requireKeys(wallet);
         return created(presenter.account(wallets.addAccount(wallet, null), false, null));
     }
 
@@ -185,15 +184,15 @@ public class WalletResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     public Views.AccountView renameAccount(
             @PathParam("id") String id, @PathParam("index") String index, KeyViews.@Nullable NewLabel body) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         int number = RequestReader.parameter(index, "index", 0, 0, Wallet.MAX_ACCOUNTS - 1);
-        TransferService.account(wallet, number);
+        WalletLookup.account(wallet, number);
         wallets.rename(
                 wallet.id(),
                 number,
                 RequestReader.label(RequestReader.body(body).label(), "label", Wallet.MAX_LABEL_LENGTH));
-        Wallet renamed = service.wallet(id);
-        return presenter.account(TransferService.account(renamed, number), renamed.watchOnly(), null);
+        Wallet renamed = lookup.wallet(id);
+        return presenter.account(WalletLookup.account(renamed, number), renamed.watchOnly(), null);
     }
 
     private static Response created(Object entity) {

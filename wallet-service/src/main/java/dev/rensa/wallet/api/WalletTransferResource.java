@@ -1,6 +1,10 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.TransferEditor;
+import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.transfer.Acceptance;
@@ -21,7 +25,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -45,18 +48,31 @@ public class WalletTransferResource {
     private static final int MAX_PAGE = 1000;
     private static final int DEFAULT_PAGE = 50;
 
-    private final TransferService service;
+    private final TransferSubmitter transfers;
+    private final TransferEditor editor;
+    private final WalletLookup lookup;
+    private final PaymentReader reader;
+    private final Nodes nodes;
     private final TransferStore store;
     private final Presenter presenter;
-    private final ApprovalRequests writer;
     private final Caller caller;
 
-    public WalletTransferResource(
-            TransferService service, TransferStore store, Presenter presenter, ApprovalRequests writer, Caller caller) {
-        this.service = service;
+    WalletTransferResource(
+            TransferSubmitter transfers,
+            TransferEditor editor,
+            WalletLookup lookup,
+            PaymentReader reader,
+            Nodes nodes,
+            TransferStore store,
+            Presenter presenter,
+            Caller caller) {
+        this.transfers = transfers;
+        this.editor = editor;
+        this.lookup = lookup;
+        this.reader = reader;
+        this.nodes = nodes;
         this.store = store;
         this.presenter = presenter;
-        this.writer = writer;
         this.caller = caller;
     }
 
@@ -81,14 +97,15 @@ public class WalletTransferResource {
             @HeaderParam(IDEMPOTENCY_KEY) @Nullable String key,
             Requests.@Nullable NewTransfer body) {
         Requests.NewTransfer request = RequestReader.body(body);
-        TransferService.Asked asked =
-                service.read(service.payer(id, request), request, RequestReader.idempotencyKey(key), caller.actor());
-        Optional<Approval> held = service.hold(asked);
-        return held.isPresent()
-                ? Response.accepted(ApprovalResource.view(held.get(), writer))
-                        .header("Location", "/approvals/" + held.get().id())
-                        .build()
-                : accepted(service.transfer(asked), presenter);
+        Wallet wallet = lookup.payer(id, RequestReader.index(request.account()));
+        PreparedTransfer transfer = reader.transfer(wallet, request, RequestReader.idempotencyKey(key), caller.actor());
+        return switch (transfers.submit(transfer, () -> reader.json(request))) {
+            case TransferSubmitter.Result.Accepted(Acceptance acceptance) -> accepted(acceptance, presenter);
+            case TransferSubmitter.Result.NeedsApproval(Approval approval) ->
+                Response.accepted(ApprovalResource.view(approval, reader))
+                        .header("Location", "/approvals/" + approval.id())
+                        .build();
+        };
     }
 
     @GET
@@ -99,10 +116,10 @@ public class WalletTransferResource {
             @PathParam("id") String id,
             @QueryParam("before") @Nullable String before,
             @QueryParam("limit") @Nullable String limit) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        List<Transfer> page =
-                store.list(service.network().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
+        List<Transfer> page = store.list(
+                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
         return new Views.TransferPage(
                 page.stream()
                         .map(transfer -> presenter.transfer(transfer, null))
@@ -139,7 +156,7 @@ public class WalletTransferResource {
     public Response raiseFee(
             @PathParam("id") String id, @PathParam("transferId") String transferId, Requests.@Nullable NewFee body) {
         Requests.NewFee request = RequestReader.body(body);
-        return changed(service.raiseFee(service.wallet(id), find(id, transferId), request, caller.actor()));
+        return changed(editor.raiseFee(find(id, transferId), RequestReader.fee(request), caller.actor()));
     }
 
     @POST
@@ -157,11 +174,11 @@ public class WalletTransferResource {
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")
     public Response cancel(@PathParam("id") String id, @PathParam("transferId") String transferId) {
-        return changed(service.cancel(find(id, transferId), caller.actor()));
+        return changed(editor.cancel(find(id, transferId), caller.actor()));
     }
 
     private Transfer find(String id, String transferId) {
-        Wallet wallet = service.wallet(id);
+        Wallet wallet = lookup.wallet(id);
         Transfer transfer = TransferResource.find(store, transferId);
         if (!transfer.wallet().equals(wallet.id())) {
             throw TransferResource.unknown();

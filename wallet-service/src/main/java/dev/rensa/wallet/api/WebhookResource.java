@@ -185,12 +185,13 @@ public class WebhookResource {
     }
 
     private static ProblemException unknown() {
-        return new ProblemException(WalletProblem.UNKNOWN_WEBHOOK, "there is no webhook with this id: GET /webhooks lists them");
+        return new ProblemException(
+                WalletProblem.UNKNOWN_WEBHOOK, "there is no webhook with this id: GET /webhooks lists them");
     }
 
     private WalletId wallet(String id) {
         return wallets.find(new WalletId(id))
-                .orElseThrow(TransferService::unknownWallet)
+                .orElseThrow(WalletLookup::unknownWallet)
                 .id();
     }
 
@@ -219,8 +220,8 @@ public class WebhookResource {
     }
 
     private static ProblemException malformedUrl() {
-        return ProblemException.malformed("the field `url` must be an http or https URL of at most " + Webhook.MAX_URL_LENGTH
-                + " ASCII characters, without a user, such as https://shop.example/rensa");
+        return ProblemException.malformed("the field `url` must be an http or https URL of at most "
+                + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa");
     }
 
     private static List<String> given(List<String> types) {

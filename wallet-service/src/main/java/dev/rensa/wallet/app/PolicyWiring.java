@@ -2,30 +2,26 @@ package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.ApprovalRequests;
-import dev.rensa.wallet.api.Faucet;
-import dev.rensa.wallet.api.Presenter;
-import dev.rensa.wallet.api.TransferService;
+import dev.rensa.wallet.api.PaymentReader;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.payment.Faucet;
+import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.Quota;
 import dev.rensa.wallet.policy.RememberedPolicies;
-import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
-import dev.rensa.wallet.transfer.Engine;
-import dev.rensa.wallet.transfer.TransferStore;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Creates the components that handle transfer requests: policies, faucet and transfer service. */
+/** Creates the components that handle transfer requests: policies and the faucet. */
 @Singleton
 class PolicyWiring {
 
@@ -59,49 +55,17 @@ class PolicyWiring {
 
     @Produces
     @Singleton
-    SpendingRules spendingRules(PolicyStore policies, Clock clock) {
-        return new SpendingRules(policies, clock);
+    PaymentReader paymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json) {
+        return new PaymentReader(nodes, accounts, fees, json, validBlocks);
     }
 
     @Produces
     @Singleton
-    ApprovalRequests approvalRequests(SpendingRules rules, ApprovalStore approvals, ObjectMapper json, Clock clock) {
-        return new ApprovalRequests(rules, approvals, json, clock);
-    }
-
-    @Produces
-    @Singleton
-    TransferService transferService(
-            Wallets wallets,
-            Nodes nodes,
-            AccountViews accounts,
-            Engine engine,
-            Presenter presenter,
-            TransferStore transfers,
-            SpendingRules rules,
-            ApprovalRequests approvals,
-            Fees fees) {
-        return new TransferService(
-                wallets,
-                nodes,
-                accounts,
-                fees,
-                engine.writer(),
-                engine.changes(),
-                engine.payouts(),
-                presenter,
-                transfers,
-                rules,
-                approvals,
-                validBlocks);
-    }
-
-    @Produces
-    @Singleton
-    Faucet faucet(Wallets wallets, Nodes nodes, Clock clock) {
+    Faucet faucet(Wallets wallets, Nodes nodes, TransferSubmitter transfers, Clock clock) {
         return new Faucet(
                 wallets,
                 nodes,
+                transfers,
                 config.enabled(),
                 Amount.ofMon(config.maxAmount()),
                 new Quota(config.recipientPerDay(), Duration.ofDays(1), clock),

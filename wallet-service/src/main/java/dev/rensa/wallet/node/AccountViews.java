@@ -1,6 +1,8 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.PublicKey;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +48,12 @@ public final class AccountViews {
     }
 
     /**
-     * The account of an address, at most {@value #MAX_AGE_MILLIS} ms old.
+     * The account of a key, at most {@value #MAX_AGE_MILLIS} ms old.
      *
      * @throws NodeUnavailableException if no node answers
      */
-    public AccountView get(String address) {
+    public AccountView get(PublicKey account) {
+        String address = new Address(nodes.requireNetwork().addressPrefix(), account).toString();
         long now = clock.millis();
         Entry mine = new Entry(now);
         Entry shared = entries.compute(
@@ -67,24 +70,24 @@ public final class AccountViews {
     }
 
     /**
-     * The accounts of several addresses, in their order, {@value #MAX_AT_ONCE} asked at a time.
+     * The accounts of several keys, in their order, {@value #MAX_AT_ONCE} asked at a time.
      *
      * @throws NodeUnavailableException if no node answers for one of them
      */
-    public List<AccountView> getAll(List<String> addresses) {
+    public List<AccountView> getAll(List<PublicKey> keys) {
         Semaphore turns = new Semaphore(MAX_AT_ONCE);
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<AccountView>> answers = addresses.stream()
-                    .map(address -> CompletableFuture.supplyAsync(() -> inTurn(turns, address), executor))
+            List<CompletableFuture<AccountView>> answers = keys.stream()
+                    .map(key -> CompletableFuture.supplyAsync(() -> inTurn(turns, key), executor))
                     .toList();
             return answers.stream().map(AccountViews::joined).toList();
         }
     }
 
-    private AccountView inTurn(Semaphore turns, String address) {
+    private AccountView inTurn(Semaphore turns, PublicKey key) {
         turns.acquireUninterruptibly();
         try {
-            return get(address);
+            return get(key);
         } finally {
             turns.release();
         }

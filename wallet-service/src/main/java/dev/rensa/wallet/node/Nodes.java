@@ -79,6 +79,17 @@ public final class Nodes {
         return Optional.ofNullable(network);
     }
 
+    /**
+     * The network, which must be known before a transfer is accepted.
+     *
+     * @throws NodeUnavailableException if no node has responded yet
+     */
+    public Network requireNetwork() {
+        return network()
+                .orElseThrow(() -> new NodeUnavailableException(
+                        "the network is unknown because no node has responded yet: " + reasons()));
+    }
+
     /** The usable nodes, the best first. */
     public List<Node> usable() {
         return source.get().stream()

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.policy;
 
 import dev.rensa.protocol.crypto.Sha256;
+import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * Checks payments against the policy of their wallet before anything is promised. Every method that refuses a payment
  * throws a {@link PolicyRefusalException}. Thread-safe.
  */
+@Singleton
 public final class SpendingRules {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -14,7 +14,7 @@ public final class Engine implements AutoCloseable {
     private final TransferWriter writer;
     private final TransactionBroadcaster broadcaster;
     private final Tracker tracker;
-    private final Changes changes;
+    private final TransferReplacements replacements;
     private final Payouts payouts;
     private final Restoration restoration;
 
@@ -46,7 +46,7 @@ public final class Engine implements AutoCloseable {
                 broadcaster::deliver);
         FollowUpCommands followUps = new FollowUpCommands(writer, broadcaster::deliver);
         this.payouts = new Payouts(writer, payoutStore, followUps);
-        this.changes = new Changes(writer, broadcaster::deliver);
+        this.replacements = new TransferReplacements(writer, broadcaster::deliver);
         outcomes.set(new Outcomes(writer));
         this.tracker =
                 new Tracker(nodes, store, reconciliation, received, writer, clock, settings, broadcaster::deliver);
@@ -57,8 +57,8 @@ public final class Engine implements AutoCloseable {
         return writer;
     }
 
-    public Changes changes() {
-        return changes;
+    public TransferReplacements replacements() {
+        return replacements;
     }
 
     public Payouts payouts() {

@@ -121,7 +121,7 @@ final class NonceGapFiller {
             Ledger ledger, Lane lane, Transfer transfer, AccountView view, FeesView fees) {
         long asked = asked(fees);
         long most = most(fees, view, lane.promisedToOthers(transfer, view.nextNonce()));
-        long least = Changes.leastFee(transfer);
+        long least = TransferReplacements.leastFee(transfer);
         if (asked <= transfer.highestFee()) {
             return Optional.empty();
         }

@@ -48,7 +48,7 @@ public final class OutcomeCounts {
     }
 
     private static Ending ending(Transfer ended) {
-        if (Changes.CANCELLED.equals(ended.reasonCode())) {
+        if (TransferReplacements.CANCELLED.equals(ended.reasonCode())) {
             return Ending.CANCELLED;
         }
         return switch (ended.state()) {

@@ -141,7 +141,7 @@ final class StalledTransferCheck {
             ledger.end(
                     transfer,
                     TransferState.REPLACED,
-                    Changes.CANCELLED,
+                    TransferReplacements.CANCELLED,
                     "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
         } else {
             ledger.end(

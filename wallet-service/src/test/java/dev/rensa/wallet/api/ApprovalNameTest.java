@@ -12,7 +12,7 @@ class ApprovalNameTest {
 
     @Test
     void shouldPayUnderANameThatNoClientCanTakeBefore() {
-        String name = TransferService.name(approval(null));
+        String name = approval(null).transferKey();
 
         assertThat(name).contains("4711");
         assertThatThrownBy(() -> RequestReader.idempotencyKey(name)).isInstanceOf(ProblemException.class);
@@ -20,7 +20,7 @@ class ApprovalNameTest {
 
     @Test
     void shouldPayUnderTheNameThatWasAskedFor() {
-        assertThat(TransferService.name(approval("order-1"))).isEqualTo("order-1");
+        assertThat(approval("order-1").transferKey()).isEqualTo("order-1");
     }
 
     private static Approval approval(@Nullable String key) {

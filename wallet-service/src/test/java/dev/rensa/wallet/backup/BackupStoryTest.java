@@ -149,7 +149,7 @@ class BackupStoryTest {
         Transfer unsigned = unsigned(order(11, chain.height() + 50));
         byte[] file = former.backup(PASSPHRASE);
         WriterReplies.await(former.engine()
-                .changes()
+                .replacements()
                 .raiseFee(former.current(outbid), Amount.ofMon(10), former.account(payer.key()), "key:me"));
         former.awaitReplacement(outbid);
         former.runUntil(() -> former.isIn(outbid, TransferState.FINAL) && former.isIn(unsigned, TransferState.FINAL));
@@ -385,7 +385,7 @@ class BackupStoryTest {
         former.pay(payer, WATCHED, 4, "watched").join();
         Transfer failed = former.pay(payer, order(3, 0), "cancelled").join().transfer();
         former.lookUntil(() -> former.isIn(failed, TransferState.SUBMITTED));
-        WriterReplies.await(former.engine().changes().cancel(former.current(failed), "key:me"));
+        WriterReplies.await(former.engine().replacements().cancel(former.current(failed), "key:me"));
         former.awaitReplacement(failed);
         former.runUntil(() -> former.engine().writer().openCount() == 0);
     }

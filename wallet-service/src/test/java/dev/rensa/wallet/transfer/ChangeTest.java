@@ -52,8 +52,9 @@ class ChangeTest {
     void shouldPayOnceWithTheRaisedFee() {
         Transfer transfer = submitted(5, "k");
 
-        Transfer raised = WriterReplies.await(
-                bench.engine().changes().raiseFee(transfer, Amount.ofMon(7), bench.account(faucet.key()), "alice"));
+        Transfer raised = WriterReplies.await(bench.engine()
+                .replacements()
+                .raiseFee(transfer, Amount.ofMon(7), bench.account(faucet.key()), "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
 
@@ -70,7 +71,7 @@ class ChangeTest {
         Transfer transfer = submitted(5, "k");
         node.setDown(true);
         WriterReplies.await(bench.engine()
-                .changes()
+                .replacements()
                 .raiseFee(bench.current(transfer), Amount.ofMon(7), bench.account(faucet.key()), "alice"));
         chain.mine();
         bench.close();
@@ -87,11 +88,12 @@ class ChangeTest {
     @Test
     void shouldAskForATenthMore() {
         Transfer transfer = submitted(5, "k");
-        WriterReplies.await(
-                bench.engine().changes().raiseFee(transfer, Amount.ofMon(100), bench.account(faucet.key()), "alice"));
+        WriterReplies.await(bench.engine()
+                .replacements()
+                .raiseFee(transfer, Amount.ofMon(100), bench.account(faucet.key()), "alice"));
 
         assertThatThrownBy(() -> WriterReplies.await(bench.engine()
-                        .changes()
+                        .replacements()
                         .raiseFee(bench.current(transfer), Amount.ofMon(109), bench.account(faucet.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
                 .hasMessageContaining("at least 110 mon");
@@ -107,12 +109,12 @@ class ChangeTest {
                 () -> bench.isIn(first, TransferState.SUBMITTED) && bench.isIn(second, TransferState.SUBMITTED));
 
         assertThatThrownBy(() -> WriterReplies.await(bench.engine()
-                        .changes()
+                        .replacements()
                         .raiseFee(bench.current(second), Amount.ofMon(71), bench.account(small.key()), "alice")))
                 .isInstanceOf(TransferRefusedException.class)
                 .hasMessageContaining("10 mon are reserved");
         WriterReplies.await(bench.engine()
-                .changes()
+                .replacements()
                 .raiseFee(bench.current(second), Amount.ofMon(70), bench.account(small.key()), "alice"));
         assertThat(bench.store().promised(chain.network(), small.key(), 0)).isEqualTo(100);
 
@@ -125,7 +127,7 @@ class ChangeTest {
     void shouldEndACancelledTransferUnpaid() {
         Transfer transfer = submitted(5, "k");
 
-        WriterReplies.await(bench.engine().changes().cancel(transfer, "alice"));
+        WriterReplies.await(bench.engine().replacements().cancel(transfer, "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
@@ -152,7 +154,7 @@ class ChangeTest {
         bench.lookUntil(
                 () -> "insufficient-funds".equals(bench.current(transfer).reasonCode()));
 
-        WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+        WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
         assertThat(bench.current(transfer).reasonCode()).isEqualTo("cancelled");
@@ -167,7 +169,7 @@ class ChangeTest {
         chain.reorganise(1);
         chain.loseMempool();
         bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
-        WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+        WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
@@ -182,7 +184,8 @@ class ChangeTest {
         Transfer transfer = submitted(5, "k");
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
 
-        assertThatThrownBy(() -> WriterReplies.await(bench.engine().changes().cancel(transfer, "alice")))
+        assertThatThrownBy(
+                        () -> WriterReplies.await(bench.engine().replacements().cancel(transfer, "alice")))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
                         e -> assertThat(e.code()).isEqualTo(TransferRefusedException.NOT_CHANGEABLE));

@@ -39,7 +39,7 @@ class LateAnswerTest {
                     bench.pay(bench.faucet(), RECIPIENT, 500, "k").join().transfer();
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
-            WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+            WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
             answerFirst.countDown();
             bench.awaitReplacement(transfer);
             bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
@@ -57,7 +57,7 @@ class LateAnswerTest {
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
             WriterReplies.await(bench.engine()
-                    .changes()
+                    .replacements()
                     .raiseFee(bench.current(transfer), Amount.ofMon(70), bench.account(faucet.key()), "alice"));
             answerFirst.countDown();
             bench.awaitReplacement(transfer);
@@ -82,7 +82,7 @@ class LateAnswerTest {
             assertThat(firstArrived.await(10, TimeUnit.SECONDS)).isTrue();
 
             WriterReplies.await(bench.engine()
-                    .changes()
+                    .replacements()
                     .raiseFee(bench.current(transfer), Amount.ofMon(70), bench.account(faucet.key()), "alice"));
             answerFirst.countDown();
             bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
@@ -101,7 +101,7 @@ class LateAnswerTest {
                     bench.pay(bench.faucet(), RECIPIENT, 500, "k").join().transfer();
             bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
 
-            WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+            WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
             bench.awaitReplacement(transfer);
             bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 

@@ -105,7 +105,7 @@ class NonceGapFillerTest {
         full.setFeeToEnter(3000);
         chain.loseMempool();
 
-        WriterReplies.await(bench.engine().changes().cancel(bench.current(transfer), "alice"));
+        WriterReplies.await(bench.engine().replacements().cancel(bench.current(transfer), "alice"));
         bench.runUntil(() -> bench.isIn(transfer, TransferState.REPLACED));
 
         assertThat(bench.current(transfer).reasonCode()).isEqualTo("cancelled");

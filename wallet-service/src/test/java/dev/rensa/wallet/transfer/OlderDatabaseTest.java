@@ -108,7 +108,8 @@ class OlderDatabaseTest {
                 () -> Transfer.RECONCILING.equals(bench.current(repeated).reasonCode()));
 
         assertThat(bench.engine().tracker().reconciliation().heldTransfers()).isEqualTo(2);
-        assertThatThrownBy(() -> WriterReplies.await(bench.engine().changes().cancel(repeated, "key:me")))
+        assertThatThrownBy(
+                        () -> WriterReplies.await(bench.engine().replacements().cancel(repeated, "key:me")))
                 .hasMessageContaining("may have paid this request already");
         bench.runUntil(() -> bench.isIn(repeated, TransferState.FINAL) && bench.isIn(equal, TransferState.FINAL));
         assertThat(bench.current(repeated).nonce()).isZero();

@@ -110,11 +110,11 @@ class SnapshotNodeTest {
         Transfer paid = submitted("paid");
         Transfer cancelled = submitted("cancelled");
 
-        WriterReplies.await(bench.engine().changes().cancel(cancelled, "alice"));
+        WriterReplies.await(bench.engine().replacements().cancel(cancelled, "alice"));
         bench.awaitReplacement(cancelled);
 
         bench.runUntil(() -> bench.isIn(paid, TransferState.FINAL) && bench.isIn(cancelled, TransferState.REPLACED));
-        assertThat(bench.current(cancelled).reasonCode()).isEqualTo(Changes.CANCELLED);
+        assertThat(bench.current(cancelled).reasonCode()).isEqualTo(TransferReplacements.CANCELLED);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Raises the fee of a transfer, or cancels it, before it is mined. Thread-safe. */
-public final class Changes {
+public final class TransferReplacements {
 
     /** A node takes another transaction for the same nonce only when its fee is a tenth higher, by 1 mon at least. */
     private static final long REPLACEMENT_SHARE = 10;
@@ -20,7 +20,7 @@ public final class Changes {
     private final TransferWriter writer;
     private final Consumer<List<Transfer>> broadcaster;
 
-    Changes(TransferWriter writer, Consumer<List<Transfer>> broadcaster) {
+    TransferReplacements(TransferWriter writer, Consumer<List<Transfer>> broadcaster) {
         this.writer = writer;
         this.broadcaster = broadcaster;
     }

@@ -1,4 +1,4 @@
-package dev.rensa.wallet.api;
+package dev.rensa.wallet.payment;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
@@ -12,7 +12,11 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Quota;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.StoreException;
+import dev.rensa.wallet.transfer.WriterTimeoutException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The wallet with the development network's public funds, and its quotas. Thread-safe. */
@@ -20,6 +24,7 @@ public final class Faucet {
 
     private final Wallets wallets;
     private final Nodes nodes;
+    private final TransferSubmitter transfers;
     private final boolean enabled;
     private final Amount maximum;
     private final Quota recipients;
@@ -33,7 +38,15 @@ public final class Faucet {
      * @param recipients mon for each recipient
      * @param clients requests of each client
      */
-    public Faucet(Wallets wallets, Nodes nodes, boolean enabled, Amount maximum, Quota recipients, Quota clients) {
+    public Faucet(
+            Wallets wallets,
+            Nodes nodes,
+            TransferSubmitter transfers,
+            boolean enabled,
+            Amount maximum,
+            Quota recipients,
+            Quota clients) {
+        this.transfers = transfers;
         this.wallets = wallets;
         this.nodes = nodes;
         this.enabled = enabled;
@@ -42,8 +55,38 @@ public final class Faucet {
         this.clients = clients;
     }
 
+    /**
+     * Sends coins, and counts them against the quotas unless the request is repeated.
+     *
+     * @param transfer prepares the transfer from {@link #requireWallet()}
+     */
+    public Acceptance send(
+            String client,
+            PublicKey recipient,
+            Amount amount,
+            @Nullable String idempotencyKey,
+            Supplier<PreparedTransfer> transfer) {
+        if (transfers.isRepeated(nodes.requireNetwork().hash(), requireWallet().id(), idempotencyKey)) {
+            return transfers.accept(transfer.get());
+        }
+        take(client, recipient, amount);
+        try {
+            Acceptance acceptance = transfers.accept(transfer.get());
+            if (acceptance.replayed()) {
+                giveBack(client, recipient, amount);
+            }
+            return acceptance;
+        } catch (StoreException | WriterTimeoutException e) {
+            // The transfer may still have been paid.
+            throw e;
+        } catch (RuntimeException e) {
+            giveBack(client, recipient, amount);
+            throw e;
+        }
+    }
+
     /** Counts a request, or refuses it. */
-    void take(String client, PublicKey recipient, Amount amount) {
+    private void take(String client, PublicKey recipient, Amount amount) {
         if (maximum.isLessThan(amount)) {
             throw new ProblemException(
                     WalletProblem.FAUCET_LIMIT,
@@ -66,14 +109,21 @@ public final class Faucet {
     }
 
     /** Called after the content of the database was replaced. */
-    void forget() {
+    public void forget() {
         wallet = null;
     }
 
     /** Refunds the quota of a request that paid nothing. */
-    void giveBack(String client, PublicKey recipient, Amount amount) {
+    private void giveBack(String client, PublicKey recipient, Amount amount) {
         clients.giveBack(client, 1);
         recipients.giveBack(recipient.toHex(), amount.mon());
+    }
+
+    /** The faucet's wallet. Refuses the request if there is none. */
+    public Wallet requireWallet() {
+        return wallet().orElseThrow(() -> new ProblemException(
+                WalletProblem.FAUCET_OFF,
+                "the faucet is available only on the development network, with rensa.wallet.faucet.enabled=true"));
     }
 
     /** The faucet's wallet; empty when it is switched off, or the network is not the development network. */

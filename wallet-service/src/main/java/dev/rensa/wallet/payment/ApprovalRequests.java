@@ -1,0 +1,76 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.TransferRequest;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Stores transfer requests that need approval. Thread-safe. */
+@Singleton
+final class ApprovalRequests {
+
+    private final SpendingRules rules;
+    private final ApprovalStore approvals;
+    private final Clock clock;
+
+    ApprovalRequests(SpendingRules rules, ApprovalStore approvals, Clock clock) {
+        this.rules = rules;
+        this.approvals = approvals;
+        this.clock = clock;
+    }
+
+    /** Returns the approval created by an earlier request with this idempotency key, if any. */
+    Optional<Approval> findEarlier(TransferRequest request) {
+        Optional<Approval> earlier = Optional.ofNullable(request.idempotencyKey())
+                .flatMap(key -> approvals.findByIdempotencyKey(
+                        request.network().toHex(), request.from().wallet().value(), key));
+        if (earlier.isPresent() && !earlier.get().requestHash().equals(request.requestHash())) {
+            throw new ProblemException(
+                    WalletProblem.IDEMPOTENCY_KEY_REUSED,
+                    "this Idempotency-Key was used for another request, which made approval "
+                            + earlier.get().id() + ": use a new key for a new transfer");
+        }
+        return earlier;
+    }
+
+    /** Stores a transfer that a second person must approve. Returns empty if the policy needs no approval. */
+    Optional<Approval> createIfNeeded(TransferRequest request, Policy policy, Supplier<String> json) {
+        if (!policy.wantsApproval(request.order().cost().mon())) {
+            return Optional.empty();
+        }
+        rules.requireAllowed(policy, DailyLimit.spending(request.order()));
+        Approval approval = new Approval(
+                UUID.randomUUID().toString(),
+                request.network().toHex(),
+                request.from().wallet().value(),
+                json.get(),
+                request.idempotencyKey(),
+                request.requestHash(),
+                Approval.WAITING,
+                request.actor(),
+                clock.millis(),
+                null,
+                null,
+                null);
+        if (approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())) {
+            return Optional.of(approval);
+        }
+        Optional<Approval> concurrent = findEarlier(request);
+        if (concurrent.isEmpty()) {
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_APPROVALS,
+                    Approval.MAX_WAITING
+                            + " transfers of this wallet await approval, which is the limit: approve or refuse some "
+                            + "first");
+        }
+        return concurrent;
+    }
+}

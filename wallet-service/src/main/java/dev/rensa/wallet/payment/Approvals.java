@@ -1,0 +1,128 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and decides the transfers that need a second person's approval. Thread-safe. */
+@Singleton
+public final class Approvals {
+
+    private final ApprovalStore store;
+    private final TransferSubmitter transfers;
+    private final Nodes nodes;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    Approvals(ApprovalStore store, TransferSubmitter transfers, Nodes nodes, AuditLog audit, Clock clock) {
+        this.store = store;
+        this.transfers = transfers;
+        this.nodes = nodes;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    public Approval get(String id) {
+        return store.find(id)
+                .orElseThrow(() -> new ProblemException(
+                        WalletProblem.UNKNOWN_APPROVAL, "no approval has this id: see GET /approvals"));
+    }
+
+    /** A page, newest first. Without a state it has those that are waiting, or approved but not yet sent. */
+    public List<Approval> list(@Nullable String state, @Nullable String before, int limit) {
+        return state == null
+                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), before, limit)
+                : store.list(state, before, limit);
+    }
+
+    /**
+     * Approves a request and creates its transfer. If the transfer is refused, the request stays approved.
+     *
+     * @param unpaid whether the approver confirms that the original wallet did not pay a restored request
+     * @param reader prepares the stored request
+     */
+    public Approval approve(String id, String actor, boolean unpaid, Function<Approval, PreparedTransfer> reader) {
+        Approval requested = get(id);
+        if (actor.equals(requested.requestedBy())) {
+            throw new ProblemException(
+                    WalletProblem.SAME_PERSON, "you cannot approve your own transfer: another person must approve it");
+        }
+        if (requested.transferId() != null) {
+            return requested;
+        }
+        requirePayable(requested, unpaid);
+        audit.order(
+                actor,
+                "transfer-approved",
+                describe(requested) + (requested.restored() ? ", confirmed as not paid by the original wallet" : ""),
+                () -> store.approve(id, actor, clock.millis()));
+        Approval approval = get(id);
+        if (!approval.state().equals(Approval.APPROVED)) {
+            throw decided(approval);
+        }
+        Acceptance acceptance = transfers.accept(reader.apply(approval));
+        if (acceptance.replayed()) {
+            store.became(id, acceptance.transfer().id().value());
+        }
+        return get(id);
+    }
+
+    public Approval refuse(String id, String actor) {
+        return refuse(get(id), actor, "transfer-refused");
+    }
+
+    /** Refuses the actor's own request. */
+    public Approval withdraw(String id, String actor) {
+        Approval requested = get(id);
+        if (!actor.equals(requested.requestedBy())) {
+            throw new ProblemException(
+                    WalletProblem.OTHER_PERSON,
+                    "only the requester can withdraw a transfer; an approver can refuse it");
+        }
+        return refuse(requested, actor, "transfer-withdrawn");
+    }
+
+    private void requirePayable(Approval approval, boolean unpaid) {
+        CurrentNetwork.require(nodes, "this approval", BlockHash.fromHex(approval.network()));
+        if (clock.millis() - approval.createdAtMillis() > Approval.MAX_AGE.toMillis()) {
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_EXPIRED,
+                    "this request is more than " + Approval.MAX_AGE.toDays() + " days old: request the transfer again");
+        }
+        if (approval.restored() && !unpaid) {
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_RESTORED,
+                    "this request comes from a backup, and the original wallet may have paid it since: "
+                            + "check the account's transactions, then approve it with ?unpaid=true or refuse it");
+        }
+    }
+
+    private Approval refuse(Approval requested, String actor, String action) {
+        boolean refused = audit.order(
+                actor, action, describe(requested), () -> store.refuse(requested.id(), actor, clock.millis()));
+        Approval approval = get(requested.id());
+        if (!refused) {
+            throw decided(approval);
+        }
+        return approval;
+    }
+
+    private static String describe(Approval approval) {
+        return "approval " + approval.id() + ", requested by " + approval.requestedBy();
+    }
+
+    private static ProblemException decided(Approval approval) {
+        return new ProblemException(
+                WalletProblem.DECIDED, "this transfer was already " + approval.state() + " by " + approval.decidedBy());
+    }
+}

@@ -1,0 +1,33 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.wallet.policy.Spending;
+import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.WriterReplies;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** Connects the writer's result to the amount that a policy has counted for the request. */
+final class DailyLimit {
+
+    private DailyLimit() {}
+
+    static Spending spending(Order order) {
+        return new Spending(order.recipient(), order.amount(), order.fee());
+    }
+
+    /** Waits for the writer, and releases the counted amount if it is certain that nothing was accepted. */
+    static <T> T awaitOrRelease(SpendingRules rules, Optional<String> counted, Supplier<CompletionStage<T>> command) {
+        try {
+            return WriterReplies.await(command.get());
+        } catch (TransferRefusedException | RejectedExecutionException | LostLeaseException | RequestTakenException e) {
+            rules.release(counted);
+            throw e;
+        }
+    }
+}

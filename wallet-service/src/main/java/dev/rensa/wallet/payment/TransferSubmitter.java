@@ -1,0 +1,119 @@
+package dev.rensa.wallet.payment;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.SpendingRules;
+import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.TransferWriter;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a single transfer against its wallet's policy, and passes it to the writer. Thread-safe. */
+@Singleton
+public final class TransferSubmitter {
+
+    private final Wallets wallets;
+    private final TransferWriter writer;
+    private final TransferStore transfers;
+    private final SpendingRules rules;
+    private final ApprovalRequests approvals;
+
+    TransferSubmitter(
+            Wallets wallets,
+            TransferWriter writer,
+            TransferStore transfers,
+            SpendingRules rules,
+            ApprovalRequests approvals) {
+        this.wallets = wallets;
+        this.writer = writer;
+        this.transfers = transfers;
+        this.rules = rules;
+        this.approvals = approvals;
+    }
+
+    /** What became of a request. */
+    public sealed interface Result {
+
+        record Accepted(Acceptance acceptance) implements Result {}
+
+        record NeedsApproval(Approval approval) implements Result {}
+    }
+
+    /**
+     * Accepts a transfer, or stores it for approval if the policy requires that.
+     *
+     * @param json the request as an approval stores it
+     */
+    public Result submit(PreparedTransfer transfer, Supplier<String> json) {
+        TransferRequest request = transfer.request();
+        Optional<Policy> policy = policy(request);
+        if (policy.isPresent()) {
+            Optional<Approval> approval = approvals.findEarlier(request);
+            if (approval.isEmpty() && !isRepeated(request)) {
+                approval = approvals.createIfNeeded(request, policy.get(), json);
+            }
+            if (approval.isPresent()) {
+                return new Result.NeedsApproval(approval.get());
+            }
+        }
+        return new Result.Accepted(accept(transfer, policy));
+    }
+
+    /** Accepts a transfer. One that needs an approval and has none is refused. */
+    Acceptance accept(PreparedTransfer transfer) {
+        return accept(transfer, policy(transfer.request()));
+    }
+
+    /** Whether this idempotency key was accepted before. A repeated request skips the policy. */
+    boolean isRepeated(BlockHash network, WalletId wallet, @Nullable String idempotencyKey) {
+        return idempotencyKey != null
+                && !transfers
+                        .findByIdempotencyKeys(network, wallet, List.of(idempotencyKey))
+                        .isEmpty();
+    }
+
+    private boolean isRepeated(TransferRequest request) {
+        return isRepeated(request.network(), request.from().wallet(), request.idempotencyKey());
+    }
+
+    private Optional<Policy> policy(TransferRequest request) {
+        return rules.policy(request.from().wallet().value());
+    }
+
+    private Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
+        wallets.requireUnlocked();
+        TransferRequest request = transfer.request();
+        Optional<String> counted = policy.isEmpty() || isRepeated(request)
+                ? Optional.empty()
+                : rules.pass(
+                        request.from().wallet().value(),
+                        policy.get(),
+                        DailyLimit.spending(request.order()),
+                        request.approval() != null,
+                        spendingName(request));
+        Acceptance acceptance =
+                DailyLimit.awaitOrRelease(rules, counted, () -> writer.accept(request, transfer.sender()));
+        if (acceptance.replayed()) {
+            rules.release(counted);
+        }
+        return acceptance;
+    }
+
+    /** The name under which the policy counts a request. */
+    private static String spendingName(TransferRequest request) {
+        String key = request.idempotencyKey();
+        return key == null
+                ? UUID.randomUUID().toString()
+                : SpendingRules.name(
+                        request.network().toHex(), request.from().wallet().value(), key, request.requestHash());
+    }
+}
