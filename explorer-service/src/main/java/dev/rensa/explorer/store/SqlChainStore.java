@@ -27,6 +27,9 @@ import java.util.Optional;
 /** Writes the index in SQL that SQLite and PostgreSQL both support. One thread writes. */
 public final class SqlChainStore implements ChainStore {
 
+    /** A genesis may have a million accounts. As one batch they would need hundreds of megabytes. */
+    private static final int ALLOCATIONS_PER_BATCH = 10_000;
+
     /** Ordered as queries access them, so that truncation cannot deadlock with a query. */
     private static final List<String> TABLES = List.of("index_cursor", "transfer", "block", "account");
 
@@ -75,11 +78,7 @@ public final class SqlChainStore implements ChainStore {
                     statement.executeUpdate(database.dialect().emptyTable() + table);
                 }
             }
-            AccountChanges changes = new AccountChanges();
-            for (Allocation allocation : genesis.allocations()) {
-                changes.allocated(allocation.account(), allocation.amount().mon());
-            }
-            changes.add(connection);
+            insertAllocations(connection, genesis.allocations());
             Block block0 = genesis.block0();
             ConnectedBlock first =
                     new ConnectedBlock(block0, Work.ofTarget(block0.header().target()), Amount.ZERO);
@@ -87,6 +86,15 @@ public final class SqlChainStore implements ChainStore {
             insertCursor(connection, genesis, first);
             return true;
         });
+    }
+
+    private static void insertAllocations(Connection connection, List<Allocation> all) throws SQLException {
+        for (int first = 0; first < all.size(); first += ALLOCATIONS_PER_BATCH) {
+            AccountChanges changes = new AccountChanges();
+            all.subList(first, Math.min(first + ALLOCATIONS_PER_BATCH, all.size()))
+                    .forEach(it -> changes.allocated(it.account(), it.amount().mon()));
+            changes.add(connection);
+        }
     }
 
     @Override

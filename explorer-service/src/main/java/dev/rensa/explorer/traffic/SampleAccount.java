@@ -28,12 +28,9 @@ public enum SampleAccount {
         this.secretHex = secretHex;
     }
 
-    /** Whether a network has test coins. The faucet is looked for first, because hashing a large genesis is slow. */
+    /** Whether a network has test coins. */
     public static boolean existOn(Genesis genesis) {
-        PublicKey faucet = FAUCET.publicKey();
-        return genesis.allocations().stream()
-                        .anyMatch(allocation -> allocation.account().equals(faucet))
-                && DevelopmentGenesis.isOpenToAll(genesis);
+        return DevelopmentGenesis.isOpenToAll(genesis);
     }
 
     public String label() {

@@ -44,10 +44,7 @@ public final class DevelopmentGenesis {
      */
     public static boolean isOpenToAll(Genesis genesis) {
         PublicKey faucet = GENESIS.allocations().getFirst().account();
-        return is(genesis.networkHash())
-                || (genesis.quorum().isPresent()
-                        && genesis.allocations().stream()
-                                .anyMatch(allocation -> allocation.account().equals(faucet)));
+        return genesis.allocatesTo(faucet) && (genesis.quorum().isPresent() || is(genesis.networkHash()));
     }
 
     private static String read() {

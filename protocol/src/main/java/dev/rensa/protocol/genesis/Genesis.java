@@ -11,6 +11,7 @@ import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.work.CompactTarget;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +122,12 @@ public record Genesis(
                 minimumFee,
                 allocations,
                 Optional.empty());
+    }
+
+    /** Whether an account has an initial balance. */
+    public boolean allocatesTo(PublicKey account) {
+        Allocation wanted = new Allocation(account, Amount.ofMon(1));
+        return Collections.binarySearch(allocations, wanted, Comparator.comparing(Allocation::account)) >= 0;
     }
 
     /** SHA-256 of the canonical encoding. */

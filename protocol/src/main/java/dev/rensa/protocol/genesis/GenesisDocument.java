@@ -10,6 +10,7 @@ import dev.rensa.protocol.work.CompactTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -109,11 +110,7 @@ public record GenesisDocument(
                 genesis.checkpointInterval(),
                 genesis.maxBlockBytes(),
                 genesis.minimumFee().mon(),
-                genesis.allocations().stream()
-                        .map(allocation -> new AddressAllocation(
-                                new Address(genesis.addressPrefix(), allocation.account()).toString(),
-                                allocation.amount().mon()))
-                        .toList(),
+                new AllocationsView(genesis),
                 genesis.quorum()
                         .map(rules -> new QuorumDocument(
                                 rules.validators().keys().stream()
@@ -121,6 +118,28 @@ public record GenesisDocument(
                                         .toList(),
                                 rules.heartbeatMillis()))
                         .orElse(null));
+    }
+
+    /** Encodes each address when it is read. A copy of a million would cost every request for the genesis 130 MB. */
+    private static final class AllocationsView extends AbstractList<AddressAllocation> {
+        private final Genesis genesis;
+
+        AllocationsView(Genesis genesis) {
+            this.genesis = genesis;
+        }
+
+        @Override
+        public AddressAllocation get(int index) {
+            Allocation allocation = genesis.allocations().get(index);
+            return new AddressAllocation(
+                    new Address(genesis.addressPrefix(), allocation.account()).toString(),
+                    allocation.amount().mon());
+        }
+
+        @Override
+        public int size() {
+            return genesis.allocations().size();
+        }
     }
 
     /** Indented JSON. */
