@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.setup.GenesisParts;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
@@ -18,10 +19,12 @@ final class GenesisChoice {
     /**
      * Reads the configured genesis, or takes the development network's.
      *
-     * @throws CannotStartException if the document cannot be read, or is the development network's in production
+     * @throws CannotStartException if the document cannot be read, has another hash than the configured one, or is the
+     *     development network's in production
      */
     static Genesis of(NodeConfig config) {
         Genesis genesis = config.genesisFile().map(GenesisChoice::read).orElseGet(DevelopmentGenesis::get);
+        config.networkHash().ifPresent(expected -> requireHash(genesis, expected));
         if (config.production() && DevelopmentGenesis.isOpenToAll(genesis)) {
             throw new CannotStartException("The development network's faucet key is public, so a node in production "
                     + "(rensa.production=true) refuses it: set your own genesis in rensa.genesis-file.");
@@ -34,9 +37,18 @@ final class GenesisChoice {
         return genesis;
     }
 
+    private static void requireHash(Genesis genesis, String expected) {
+        String actual = genesis.networkHash().toHex();
+        if (!actual.equalsIgnoreCase(expected)) {
+            throw new CannotStartException("The genesis (rensa.genesis-file) describes the network " + actual
+                    + ", but rensa.network-hash is " + expected + ". Get the right document, or correct the setting.");
+        }
+    }
+
     private static Genesis read(Path file) {
         try {
-            return GenesisDocument.parse(Files.readString(file), Instant.now());
+            String document = Files.isDirectory(file) ? GenesisParts.join(file) : Files.readString(file);
+            return GenesisDocument.parse(document, Instant.now());
         } catch (CharacterCodingException e) {
             throw new CannotStartException(
                     "The genesis file " + file + " (rensa.genesis-file) is invalid: it is not UTF-8 text.");

@@ -45,6 +45,7 @@ final class MaintenanceCommands {
         Without a data directory:
 
           genesis --name NAME     create your own network; genesis --help lists the options
+          validator-key           create your own validator's key, for a network of several organisations
           receipt FILE --genesis FILE   verify that a payment is final
 
         The node's settings apply: -Drensa.data-dir=…, RENSA_DATA_DIR, config/application.properties.

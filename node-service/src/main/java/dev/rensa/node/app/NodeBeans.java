@@ -12,6 +12,7 @@ import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
 import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.StartupEvent;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
@@ -114,6 +115,7 @@ class NodeBeans {
 
         @Produces
         @Singleton
+        @Startup
         ApiSettings apiSettings(NodeConfig config) {
             return NodeSettings.api(config);
         }

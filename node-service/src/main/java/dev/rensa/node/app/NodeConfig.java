@@ -28,8 +28,11 @@ public interface NodeConfig {
      */
     Optional<String> name();
 
-    /** The network's genesis document; the development network if unset. */
+    /** The network's genesis document, or a folder with its parts; the development network if unset. */
     Optional<Path> genesisFile();
+
+    /** The hash of the network. If set, the node refuses any other genesis. */
+    Optional<String> networkHash();
 
     /**
      * A recent final block of a quorum network, as {@code HEIGHT:HASH}. The node accepts no chain without it, so the
@@ -50,6 +53,9 @@ public interface NodeConfig {
 
     /** The key for administrative calls. Without one, they are allowed only on loopback. */
     Optional<String> adminKey();
+
+    /** File with that key, instead. If the file does not exist, the node refuses all administrative calls. */
+    Optional<Path> adminKeyFile();
 
     Peer peer();
 

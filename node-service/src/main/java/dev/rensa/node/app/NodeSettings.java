@@ -34,7 +34,7 @@ final class NodeSettings {
 
     static ApiSettings api(NodeConfig config) {
         return new ApiSettings(
-                config.adminKey().filter(key -> !key.isBlank()),
+                AdminKeyChoice.of(config.adminKey(), config.adminKeyFile()),
                 config.api().maxTransactionBody(),
                 config.api().maxBatch(),
                 config.api().allowedHosts().orElse(List.of()).stream()

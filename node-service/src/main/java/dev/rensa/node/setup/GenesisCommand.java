@@ -32,7 +32,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Makes the genesis document of a quorum network, its validators' keys and the values for the chart. */
@@ -83,6 +82,13 @@ final class GenesisCommand implements Callable<Integer> {
     private int validators = 4;
 
     @Option(
+            names = "--validator-key",
+            paramLabel = "KEY",
+            split = ",",
+            description = "a public key from ./rensa validator-key, once for each validator; no keys are created then")
+    private List<String> validatorKeys = new ArrayList<>();
+
+    @Option(
             names = "--interval",
             description = "minimum time between blocks in milliseconds, up to a day (default: ${DEFAULT-VALUE})")
     private long intervalMillis = 1_000;
@@ -123,23 +129,20 @@ final class GenesisCommand implements Callable<Integer> {
     public Integer call() {
         refuseIgnoredOptions();
         checkTimes();
-        NetworkFolder folder = new NetworkFolder(directory, random);
-        folder.checkEmpty();
-        List<PrivateKey> keys = newKeys();
+        NetworkFolder folder = new NetworkFolder(directory);
+        Optional<InstallationSecrets> secrets = isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
+        List<PublicKey> keys =
+                secrets.map(InstallationSecrets::validators).orElseGet(() -> ValidatorKeyText.readAll(validatorKeys));
         Optional<Mnemonic> words =
                 isOwnerNew() ? Optional.of(Mnemonic.generate(random, OWNER_WORDS)) : Optional.empty();
         Genesis genesis = genesis(keys, words);
-        folder.write(genesis, keys, words);
+        List<String> next = folder.write(genesis, secrets, words);
         PrintWriter out = command().getOut();
         out.println("Created the network " + genesis.name() + " (" + genesis.networkHash() + "). Validators: "
                 + keys.size() + ", accounts: " + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
         out.println();
-        folder.describe(words.isPresent()).forEach(line -> out.println("  " + line));
-        out.println();
-        out.println("Try it here:       ./rensa up --genesis " + folder.genesisFile());
-        out.println("Run it in cluster: kubectl apply -f " + folder.secretsFile()
-                + " && helm install NAME helm/rensa -f " + folder.valuesFile());
+        next.forEach(out::println);
         out.flush();
         return 0;
     }
@@ -160,17 +163,23 @@ final class GenesisCommand implements Callable<Integer> {
     }
 
     private void refuseIgnoredOptions() {
-        ParseResult given = command().getParseResult();
-        List<String> owners = OWNERS.stream().filter(given::hasMatchedOption).toList();
+        List<String> owners = OWNERS.stream().filter(this::isGiven).toList();
         if (owners.size() > 1) {
             throw new SetupException(String.join(" and ", owners) + " each say who owns the coins: give only one.");
         }
-        if (accountsOf != null && given.hasMatchedOption("--supply")) {
+        if (accountsOf != null && isGiven("--supply")) {
             throw new SetupException("--accounts-of copies the supply of that network: leave --supply out.");
         }
         if (accountsOf == null && height != null) {
             throw new SetupException("--at needs --accounts-of.");
         }
+        if (isGiven("--validator-key") && isGiven("--validators")) {
+            throw new SetupException("--validator-key names each validator: leave --validators out.");
+        }
+    }
+
+    private boolean isGiven(String option) {
+        return command().getParseResult().hasMatchedOption(option);
     }
 
     private void checkTimes() {
@@ -194,21 +203,14 @@ final class GenesisCommand implements Callable<Integer> {
         return owner == null && accountsOf == null && !forTests;
     }
 
-    private List<PrivateKey> newKeys() {
+    private InstallationSecrets newKeys() {
         if (validators < 1 || validators > Validators.MAX_SIZE) {
             throw new SetupException("--validators must be 1 to " + Validators.MAX_SIZE + ", not " + validators + ".");
         }
-        List<PrivateKey> keys = new ArrayList<>(validators);
-        for (int i = 0; i < validators; i++) {
-            byte[] secret = new byte[PrivateKey.LENGTH];
-            random.nextBytes(secret);
-            keys.add(PrivateKey.of(secret));
-            Arrays.fill(secret, (byte) 0);
-        }
-        return keys;
+        return new InstallationSecrets(validators, random);
     }
 
-    private Genesis genesis(List<PrivateKey> keys, Optional<Mnemonic> words) {
+    private Genesis genesis(List<PublicKey> keys, Optional<Mnemonic> words) {
         URI source = accountsOf;
         Optional<AccountCopy> copy =
                 source == null ? Optional.empty() : Optional.of(AccountCopy.read(source, Optional.ofNullable(height)));
@@ -235,8 +237,7 @@ final class GenesisCommand implements Callable<Integer> {
                     copy.map(AccountCopy::allocations)
                             .orElseGet(() -> List.of(new Allocation(owner(prefix, words), all()))),
                     Optional.of(new QuorumRules(
-                            new Validators(
-                                    keys.stream().map(PrivateKey::publicKey).toList()),
+                            new Validators(keys),
                             Duration.ofSeconds(heartbeatSeconds).toMillis())));
         } catch (InvalidGenesisException e) {
             throw new SetupException("The network is invalid: " + e.getMessage() + ".");

@@ -1,31 +1,22 @@
 package dev.rensa.node.setup;
 
-import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.mnemonic.Mnemonic;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
-/** The files of a new network. Those with secrets are readable only by their owner. */
+/** The files of a new network. */
 final class NetworkFolder {
+    static final String SECRETS = "secrets.yaml";
+    static final String VALUES = "values.yaml";
+
     private static final String GENESIS = "genesis.json";
-    private static final String SECRETS = "secrets.yaml";
-    private static final String VALUES = "values.yaml";
+    private static final String PARTS = "genesis-parts.yaml";
     private static final String WORDS = "owner-words.txt";
 
     /** With the hash and the longest suffix a name has at most 63 characters. */
@@ -33,148 +24,122 @@ final class NetworkFolder {
 
     private static final int HASH_DIGITS = 8;
 
-    private final Path directory;
-    private final SecureRandom random;
+    /** Helm keeps the values and all manifests of a release in one Secret of 1 MiB, so it has the document twice. */
+    private static final int MAX_INLINE_CHARACTERS = 256 << 10;
 
-    NetworkFolder(Path directory, SecureRandom random) {
-        this.directory = directory;
-        this.random = random;
-    }
+    /** Wallet and explorer read the whole genesis. The chart's default memory is enough for this many accounts. */
+    private static final int ACCOUNTS_IN_DEFAULT_MEMORY = 200_000;
 
-    Path genesisFile() {
-        return directory.resolve(GENESIS);
-    }
+    private static final String MORE_MEMORY = """
+          resources:
+            limits:
+              memory: 2Gi
+        """;
 
-    Path secretsFile() {
-        return directory.resolve(SECRETS);
-    }
+    private final OutputFolder folder;
 
-    Path valuesFile() {
-        return directory.resolve(VALUES);
-    }
-
-    /** Keys that exist must not be overwritten. */
-    void checkEmpty() {
-        for (String name : List.of(GENESIS, SECRETS, VALUES, WORDS)) {
-            if (Files.exists(directory.resolve(name))) {
-                throw new SetupException(directory.resolve(name)
-                        + " already exists. Choose another --directory, or move the files of the other network away.");
-            }
-        }
-    }
-
-    void write(Genesis genesis, List<PrivateKey> keys, Optional<Mnemonic> words) {
-        String name = objectName(genesis);
-        try {
-            Files.createDirectories(directory);
-            String document = GenesisDocument.of(genesis).toJson();
-            Files.writeString(genesisFile(), document + "\n");
-            Files.writeString(valuesFile(), values(document, name, keys.size()));
-            writeSecret(secretsFile(), secretsOf(name, keys));
-            if (words.isPresent()) {
-                writeSecret(directory.resolve(WORDS), words.get().words() + "\n");
-            }
-        } catch (IOException e) {
-            throw new SetupException("The files cannot be written to " + directory + ": " + e + ".");
-        }
+    /**
+     * Checks the folder.
+     *
+     * @throws SetupException if it has files of another network
+     */
+    NetworkFolder(Path directory) {
+        this.folder = new OutputFolder(directory, GENESIS, PARTS, SECRETS, VALUES, WORDS);
     }
 
     /**
-     * A name that Kubernetes permits. The network's hash makes it unique: Secrets of the same name would replace the keys
-     * of another network.
+     * Writes the files.
+     *
+     * @param secrets empty if other organisations have the validators' keys
+     * @return lines that describe the files and the next steps
      */
-    private static String objectName(Genesis genesis) {
-        String letters = genesis.name()
+    List<String> write(Genesis genesis, Optional<InstallationSecrets> secrets, Optional<Mnemonic> words) {
+        String hash = genesis.networkHash().toHex();
+        // The hash makes the name unique: Secrets of the same name would replace the keys of another network.
+        String name = objectName(genesis.name()) + "-" + hash.substring(0, HASH_DIGITS);
+        String document = GenesisDocument.of(genesis).toJson() + "\n";
+        folder.write(GENESIS, document, "the rules and initial balances; every node needs it, and it is not secret");
+        boolean inParts = document.length() > MAX_INLINE_CHARACTERS;
+        String source = inParts ? writeParts(document, name + "-genesis") : "  document: |\n" + document.indent(4);
+        folder.write(VALUES, values(genesis, hash, source, secrets.map(it -> it.values(name))), "values for the chart");
+        secrets.ifPresent(it -> folder.writeSecret(
+                SECRETS, it.manifests(name), "the validators' keys and other secrets, for Kubernetes; keep it secret"));
+        words.ifPresent(it -> folder.writeSecret(
+                WORDS,
+                it.words() + "\n",
+                "recovery words of the account that owns all coins; import them in the wallet, then delete the file"));
+
+        List<String> lines = new ArrayList<>();
+        folder.describe().forEach(line -> lines.add("  " + line));
+        lines.add("");
+        lines.addAll(secrets.isPresent() ? stepsOfOneOperator(inParts) : stepsOfOrganisations(hash, inParts));
+        return lines;
+    }
+
+    /** A name that Kubernetes permits. */
+    private static String objectName(String networkName) {
+        String letters = networkName
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-")
                 .replaceAll("^-|-$", "");
-        String name = letters.isEmpty() ? "network" : letters.substring(0, Math.min(letters.length(), NAME_LETTERS));
-        return name + "-" + genesis.networkHash().toHex().substring(0, HASH_DIGITS);
+        return letters.isEmpty() ? "network" : letters.substring(0, Math.min(letters.length(), NAME_LETTERS));
     }
 
-    private String secretsOf(String name, List<PrivateKey> keys) {
-        StringBuilder yaml = new StringBuilder("""
-            # Keep this file secret. A quorum of the validators' keys controls the ledger.
-            apiVersion: v1
-            kind: Secret
-            metadata:
-              name: %s-wallet
-            type: Opaque
-            stringData:
-              admin-key: "%s"
-              master-secret: "%s"
-            ---
-            apiVersion: v1
-            kind: Secret
-            metadata:
-              name: %s-validators
-            type: Opaque
-            stringData:
-              admin-key: "%s"
-            """.formatted(name, randomHex(), randomHex(), name, randomHex()));
-        for (int i = 0; i < keys.size(); i++) {
-            byte[] secret = keys.get(i).toBytes();
-            yaml.append("  node-")
-                    .append(i)
-                    .append(".key: \"")
-                    .append(HexFormat.of().formatHex(secret))
-                    .append("\"\n");
-            Arrays.fill(secret, (byte) 0);
+    /** Writes the document as ConfigMaps, and returns the values that name them. */
+    private String writeParts(String document, String name) {
+        List<byte[]> parts = GenesisParts.split(document);
+        StringBuilder yaml = new StringBuilder("# Use kubectl create. These objects are too large for kubectl apply.\n");
+        for (int i = 0; i < parts.size(); i++) {
+            yaml.append("""
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata:
+                  name: %s-%d
+                immutable: true
+                binaryData:
+                  %s: "%s"
+                """.formatted(
+                    name, i, GenesisParts.fileName(i), Base64.getEncoder().encodeToString(parts.get(i))));
         }
-        return yaml.toString();
+        folder.write(PARTS, yaml.toString(), "the same document as ConfigMaps, because it is too large for the values");
+        return "  existingConfigMap: " + name + "\n  parts: " + parts.size() + "\n";
     }
 
-    private String randomHex() {
-        byte[] bytes = new byte[32];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
-
-    private static String values(String document, String name, int validators) {
-        return """
-            # Values for the Helm chart. More replicas than validators are followers.
+    private static String values(Genesis genesis, String hash, String source, Optional<String> ofSecrets) {
+        String values = """
+            # Values for the Helm chart.
             production: true
             genesis:
-              document: |
-            %s
-            node:
-              replicas: %d
-              validators:
-                existingSecret: %s-validators
-              admin:
-                existingSecret: %s-validators
-            wallet:
-              admin:
-                existingSecret: %s-wallet
-              masterSecret:
-                existingSecret: %s-wallet
-            """.formatted(document.indent(4).stripTrailing(), validators, name, name, name, name);
+              networkHash: "%s"
+            """.formatted(hash) + source;
+        if (genesis.allocations().size() <= ACCOUNTS_IN_DEFAULT_MEMORY) {
+            return values + ofSecrets.orElse("");
+        }
+        return values + ofSecrets.orElse("wallet:\n") + MORE_MEMORY + "explorer:\n" + MORE_MEMORY;
     }
 
-    private static void writeSecret(Path file, String text) throws IOException {
-        boolean hasModes = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] ownerOnly = hasModes
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-        try (var channel = Files.newByteChannel(
-                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-        }
+    private List<String> stepsOfOneOperator(boolean inParts) {
+        return List.of(
+                "Try it here:       ./rensa up --genesis " + folder.file(GENESIS),
+                "Run it in cluster: kubectl apply -f " + folder.file(SECRETS) + " && " + createParts(inParts)
+                        + "helm install NAME helm/rensa -f " + folder.file(VALUES));
     }
 
-    /** Describes the files for the user. */
-    List<String> describe(boolean withWords) {
-        List<String> lines = new ArrayList<>();
-        lines.add(genesisFile() + "   the rules and initial balances; every node needs it, and it is not secret");
-        lines.add(secretsFile() + "   the validators' keys and other secrets, for Kubernetes; keep it secret");
-        lines.add(valuesFile() + "   values for the Helm chart");
-        if (withWords) {
-            lines.add(directory.resolve(WORDS)
-                    + "   recovery words of the account that owns all coins; import them in the wallet, then"
-                    + " delete the file");
-        }
-        return lines;
+    /** Values can replace the image that gets a key, so an organisation should not need those of another. */
+    private List<String> stepsOfOrganisations(String hash, boolean inParts) {
+        String own = "  kubectl apply -f validator/" + SECRETS + " && " + createParts(inParts)
+                + "helm install NAME helm/rensa -f validator/" + VALUES;
+        return inParts
+                ? List.of(
+                        "Send " + PARTS + " and " + VALUES + " to every organisation. Each reads them, and then runs:",
+                        own + " -f " + folder.file(VALUES))
+                : List.of(
+                        "Send " + GENESIS + " and the network's hash to every organisation. Each then runs:",
+                        own + " --set-file genesis.document=" + GENESIS + " --set-string genesis.networkHash=" + hash);
+    }
+
+    private String createParts(boolean inParts) {
+        return inParts ? "kubectl create -f " + folder.file(PARTS) + " && " : "";
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 
-/** The commands {@code genesis} and {@code receipt}. */
+/** The commands {@code genesis}, {@code validator-key} and {@code receipt}. */
 public final class SetupCommands {
 
-    private static final Set<String> NAMES = Set.of("genesis", "receipt");
+    private static final Set<String> NAMES = Set.of("genesis", "validator-key", "receipt");
 
     private SetupCommands() {}
 
@@ -24,7 +24,11 @@ public final class SetupCommands {
      */
     public static int run(List<String> arguments, PrintStream out, PrintStream err) {
         PrintWriter errors = new PrintWriter(err, true, StandardCharsets.UTF_8);
-        Object command = arguments.getFirst().equals("genesis") ? new GenesisCommand() : new ReceiptCommand();
+        Object command = switch (arguments.getFirst()) {
+            case "genesis" -> new GenesisCommand();
+            case "validator-key" -> new ValidatorKeyCommand();
+            default -> new ReceiptCommand();
+        };
         return new CommandLine(command)
                 .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(errors)

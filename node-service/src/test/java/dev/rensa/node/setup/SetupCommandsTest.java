@@ -90,12 +90,61 @@ class SetupCommandsTest {
         --heartbeat 9223372036854775807             | --heartbeat must be 1 to 86400
         --owner nobody --for-tests                  | --owner and --for-tests each say who owns the coins
         --accounts-of http://127.0.0.1:1 --supply 5 | leave --supply out
+        --validators 2 --validator-key a            | leave --validators out
+        --validator-key rns1pabc                    | number 1 is not a validator's public key
         --at 7                                      | --at needs --accounts-of
         """)
     void shouldRefuseWhatItWouldMisreadOrIgnore(String options, String sentence) {
         assertThat(run(("genesis --name Points " + options).split(" "))).isEqualTo(1);
 
         assertThat(text()).contains(sentence);
+        assertThat(directory.resolve("network")).doesNotExist();
+    }
+
+    @Test
+    void shouldGiveEachValidatorItsOwnAdminKey() throws IOException {
+        run("genesis", "--name", "ours");
+
+        assertThat(Pattern.compile("node-[0-3]\\.admin-key: (\\S+)")
+                        .matcher(read("network/secrets.yaml"))
+                        .results()
+                        .map(key -> key.group(1)))
+                .hasSize(4)
+                .doesNotHaveDuplicates();
+        assertThat(read("network/values.yaml")).contains("ownAdminKeys: true").containsOnlyOnce("-validators");
+    }
+
+    @Test
+    void shouldFoundANetworkFromThePublicKeysOfOrganisations() throws IOException {
+        String bank = newValidator("bank");
+        String shop = newValidator("shop");
+
+        assertThat(run("genesis", "--name", "ours", "--validator-key", bank, "--validator-key", shop))
+                .as(text())
+                .isZero();
+
+        assertThat(genesis("network").quorum().orElseThrow().validators().keys())
+                .containsExactlyInAnyOrder(keys("bank").getFirst(), keys("shop").getFirst());
+        assertThat(directory.resolve("network/secrets.yaml")).doesNotExist();
+        assertThat(text()).contains(bank).doesNotContain(privateKey("bank"));
+        assertThat(run("validator-key", "--directory", path("bank")))
+                .as("a key is never replaced")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void shouldRefuseADuplicateAMistypedAndAPrivateKey() throws IOException {
+        String bank = newValidator("bank");
+        String mistyped = bank.substring(0, 30) + (bank.charAt(30) == 'q' ? 'p' : 'q') + bank.substring(31);
+
+        for (String second : List.of(bank, mistyped, privateKey("bank"))) {
+            assertThat(run("genesis", "--name", "ours", "--validator-key", bank + "," + second))
+                    .isEqualTo(1);
+        }
+
+        assertThat(text())
+                .contains("number 2 is the same as number 1", "number 2 is mistyped", "as a private key does")
+                .doesNotContain(privateKey("bank"));
         assertThat(directory.resolve("network")).doesNotExist();
     }
 
@@ -237,6 +286,24 @@ class SetupCommandsTest {
 
     private String path(String folder) {
         return directory.resolve(folder).toString();
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(directory.resolve(file));
+    }
+
+    /** Returns the public key. */
+    private String newValidator(String folder) throws IOException {
+        assertThat(run("validator-key", "--directory", path(folder))).isZero();
+        return read(folder + "/public-key.txt").strip();
+    }
+
+    private String privateKey(String folder) throws IOException {
+        return KEY.matcher(read(folder + "/secrets.yaml"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     private String text() {
