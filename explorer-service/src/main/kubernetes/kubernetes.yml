@@ -1,0 +1,34 @@
+# What the settings quarkus.kubernetes.* cannot express. The build merges it into target/kubernetes/kubernetes.yml.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: rensa-explorer
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 5Gi
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rensa-explorer
+spec:
+  template:
+    spec:
+      automountServiceAccountToken: false
+      # Kubernetes would create variables for services, such as RENSA_NODE_PORT, which look like settings.
+      enableServiceLinks: false
+      securityContext:
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: rensa-explorer
+          env:
+            # Removes the default, which is a node on the same machine.
+            - name: RENSA_EXPLORER_NODES
+              value: ""
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
