@@ -2,6 +2,8 @@
 
 # The version that ClusterUpgradeIT upgrades from and rolls back to.
 CLUSTER_RELEASED=4eac4c9
+# The first release with validators. ClusterKeysIT upgrades from its chart.
+CLUSTER_RELEASED_QUORUM=a892541d
 CLUSTER_TAG=cluster-test
 
 cluster_test() {
@@ -10,7 +12,7 @@ cluster_test() {
         || fail "Set RENSA_CLUSTER_LOAD to a command that loads an image archive, such as 'kind load image-archive'."
     ! kubetools_find || export PATH=$PATH:$kubetools
     kubectl get nodes >/dev/null || fail "The cluster of $KUBECONFIG does not respond."
-    local released=$home/released/$CLUSTER_RELEASED
+    local released=$home/released/$CLUSTER_RELEASED released_quorum=$home/released/$CLUSTER_RELEASED_QUORUM
     jdk_use
     images_program
     if [ "${1:-}" = --native ]; then
@@ -26,22 +28,24 @@ cluster_test() {
     local tests='Cluster*IT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
     if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
         cluster_build_released "$released"
+        cluster_unpack "$CLUSTER_RELEASED_QUORUM" "$released_quorum"
         images+=(rensa/{node,wallet,explorer}:"$CLUSTER_RELEASED")
     else
-        say "ClusterUpgradeIT is skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
-        tests=ClusterIT,ClusterExamplesIT
+        say "The tests of upgrades are skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
+        tests='Cluster*IT,!ClusterUpgradeIT,!ClusterKeysIT#*ByAnUpgrade'
     fi
     cluster_load "${images[@]}"
     cluster_run "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
-        "-Dcluster.released.chart=$released/helm/rensa" "$@"
+        "-Dcluster.released.chart=$released/helm/rensa" "-Dcluster.quorum.chart=$released_quorum/helm/rensa" "$@"
 }
 
-# Installs the chart, runs helm test and deletes all pods.
+# Installs the chart, runs helm test, deletes all pods, and looks for the keys of other validators.
 cluster_test_short() {
     RENSA_TAG=$CLUSTER_TAG images_build --own-base
     cluster_load rensa/{node,wallet,explorer}:"$CLUSTER_TAG"
-    cluster_run 'ClusterIT#shouldPassHelmTest*+shouldKeepItsIdentityWhenAllPodsAreDeleted' "-Dcluster.tag=$CLUSTER_TAG" "$@"
+    cluster_run 'ClusterIT#shouldPassHelmTest*+shouldKeepItsIdentityWhenAllPodsAreDeleted,ClusterKeysIT#shouldShow*' \
+        "-Dcluster.tag=$CLUSTER_TAG" "$@"
 }
 
 # One class runs at a time, because some tests disturb the whole cluster.
@@ -49,10 +53,15 @@ cluster_run() {
     test_packaged "$@" -Dit.tags=cluster -Dnetwork.forks=1
 }
 
+# Takes a commit and a folder.
+cluster_unpack() {
+    [ -d "$2/helm" ] || { mkdir -p "$2" && git -C "$root" archive "$1" | tar --extract --directory "$2"; } \
+        || fail "The released commit $1 could not be unpacked."
+}
+
 # The released version builds its images with its own script, once.
 cluster_build_released() {
-    [ -d "$1/helm" ] || { mkdir -p "$1" && git -C "$root" archive "$CLUSTER_RELEASED" | tar --extract --directory "$1"; } \
-        || fail "The released commit $CLUSTER_RELEASED could not be unpacked."
+    cluster_unpack "$CLUSTER_RELEASED" "$1"
     "$container_program" image inspect "rensa/explorer:$CLUSTER_RELEASED" >/dev/null 2>&1 \
         || RENSA_HOME=$1/.rensa RENSA_TAG=$CLUSTER_RELEASED MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
             "$1/rensa" images --own-base

@@ -18,6 +18,10 @@ genesis:
   document: ""
   # -- Existing ConfigMap that contains the document as `genesis.json`
   existingConfigMap: ""
+  # -- For a large document: the number of ConfigMaps that contain it. Their names are `existingConfigMap` with `-0`, `-1` and so on. `./rensa genesis` writes them
+  parts: 0
+  # -- The network's hash. If set, nodes refuse any other genesis document
+  networkHash: ""
 
 image:
   # -- Registry of all images, without a trailing slash
@@ -61,7 +65,7 @@ node:
     # -- Address that receives the rewards; by default each node's own
     address: ""
   admin:
-    # -- Secret with the key for administrative calls. Without it they work only inside the pod
+    # -- Secret with one key for administrative calls to all nodes. Without it they work only inside the pod. Validators should use `node.validators.ownAdminKeys` instead
     existingSecret: ""
     # -- Key within the Secret
     key: admin-key
@@ -71,8 +75,10 @@ node:
     # -- Whether connecting nodes must present a certificate
     mutual: true
   validators:
-    # -- Secret with the keys of a quorum network's validators (`node-0.key`, `node-1.key` and so on), which `./rensa genesis` creates. More replicas than keys are followers
+    # -- Secret with the keys of a quorum network's validators (`node-0.key`, `node-1.key` and so on), which `./rensa genesis` creates. A container sees only the key with its pod's number. Pods without a key are followers
     existingSecret: ""
+    # -- Whether each node has its own admin key in that Secret (`node-0.admin-key` and so on). A node without one refuses administrative calls
+    ownAdminKeys: false
   # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
   allowedKeys: []
   persistence:
@@ -273,6 +279,12 @@ explorer:
   extraVolumes: []
   # -- Mounts of these volumes
   extraVolumeMounts: []
+
+backup:
+  # -- Existing claim to which a CronJob writes the backup of a quorum network's chain. Use other storage than the nodes do
+  existingClaim: ""
+  # -- Schedule of the backup. A restore loses the payments after the last run
+  schedule: "*/10 * * * *"
 
 networkPolicy:
   # -- Whether to block all connections that the services do not need. `kubectl port-forward` is not affected

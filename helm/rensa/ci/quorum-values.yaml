@@ -1,5 +1,5 @@
 # A quorum network with four validators and one follower. ./rensa genesis creates such values and the Secrets.
-# Take the names of the Secrets from its secrets.yaml.
+# Take the names of the Secrets from its secrets.yaml, and create the claim for the backup.
 production: true
 genesis:
   existingConfigMap: points-genesis
@@ -7,10 +7,11 @@ node:
   replicas: 5
   validators:
     existingSecret: points-validators
-  admin:
-    existingSecret: points-validators
+    ownAdminKeys: true
 wallet:
   admin:
     existingSecret: points-wallet
   masterSecret:
     existingSecret: points-wallet
+backup:
+  existingClaim: points-backup

@@ -39,6 +39,8 @@ read_chunks() {
     local LC_ALL=C size chunk
     while read -r -t 30 size && [[ $size =~ ^0*([1-9A-Fa-f][0-9A-Fa-f]*) ]]; do
         IFS= read -r -d '' -n $((16#${BASH_REMATCH[1]})) -t 30 chunk && read -r -t 30 _ || return 0
+        # Only a genesis is this long, and the test needs its end.
+        [ "${#body}" -lt 262144 ] || body=${body: -4096}
         body=$body$chunk
     done
 }
@@ -48,14 +50,18 @@ field() {
     [[ $body =~ \"$1\":$2 ]] && value=${BASH_REMATCH[1]}
 }
 
-# until_true SENTENCE COMMAND…: repeats the command, a second between, until it is true.
-until_true() {
-    local sentence=$1 began=$SECONDS
-    shift
+# within_limit COMMAND…: repeats the command, a second between, until it is true or the time is over.
+within_limit() {
+    local began=$SECONDS
     until "$@"; do
-        [ $((SECONDS - began)) -lt "$LIMIT_SECONDS" ] || fail "$sentence within $LIMIT_SECONDS s; the last answer was $status $body"
+        [ $((SECONDS - began)) -lt "$LIMIT_SECONDS" ] || return 1
         sleep 1
     done
+}
+
+# until_true SENTENCE COMMAND…
+until_true() {
+    within_limit "${@:2}" || fail "$1 within $LIMIT_SECONDS s; the last answer was $status $body"
 }
 
 new_account() {
@@ -143,12 +149,16 @@ has_block() {
 
 # Validators make a block at least once per heartbeat.
 check_finality() {
-    local node tip
+    local node tip next
     say "This quorum network has no faucet, so the test waits for a block instead of paying."
-    request GET "${nodes[0]}" /genesis '' ''
-    ! field heartbeatMillis "$number" || LIMIT_SECONDS=$((LIMIT_SECONDS + value / 1000))
     until_true "${nodes[0]} did not answer" has_height "${nodes[0]}" 0
-    until_true "no block became final" has_height "${nodes[0]}" $((value + 1))
+    next=$((value + 1))
+    # The genesis is read only if the heartbeat may be long, because it can have 100 MB.
+    if ! within_limit has_height "${nodes[0]}" "$next"; then
+        request GET "${nodes[0]}" /genesis '' ''
+        ! field heartbeatMillis "$number" || LIMIT_SECONDS=$((value / 1000))
+        until_true "no block became final" has_height "${nodes[0]}" "$next"
+    fi
     field tip "$text" && tip=$value
     for node in "${nodes[@]}"; do
         until_true "$node did not get block $tip" has_block "$node" "$tip"

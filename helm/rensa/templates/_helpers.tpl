@@ -273,12 +273,41 @@ Takes (dict "root" $ "component" "wallet").
 {{- with .Values.node.validators }}{{ .existingSecret }}{{ end }}
 {{- end }}
 
+{{- define "rensa.ownAdminKeys" -}}
+{{- with .Values.node.validators }}{{ if .ownAdminKeys }}true{{ end }}{{ end }}
+{{- end }}
+
+{{- define "rensa.backupClaim" -}}
+{{- with .Values.backup }}{{ .existingClaim }}{{ end }}
+{{- end }}
+
 {{- define "rensa.genesisConfigMap" -}}
 {{- if .Values.genesis.existingConfigMap }}
 {{- .Values.genesis.existingConfigMap }}
 {{- else if .Values.genesis.document }}
 {{- include "rensa.fullname" . }}-genesis
 {{- end }}
+{{- end }}
+
+{{/* A document in parts is a folder, which the node joins. */}}
+{{- define "rensa.genesisFile" -}}
+/etc/rensa/genesis{{ if not .Values.genesis.parts }}/genesis.json{{ end }}
+{{- end }}
+
+{{- define "rensa.genesisVolume" -}}
+{{- $name := include "rensa.genesisConfigMap" . -}}
+- name: genesis
+  {{- if .Values.genesis.parts }}
+  projected:
+    sources:
+      {{- range $part := until (int .Values.genesis.parts) }}
+      - configMap:
+          name: {{ $name }}-{{ $part }}
+      {{- end }}
+  {{- else }}
+  configMap:
+    name: {{ $name }}
+  {{- end }}
 {{- end }}
 
 {{- define "rensa.claim" -}}

@@ -3,6 +3,20 @@
 {{- if and $v.genesis.document $v.genesis.existingConfigMap }}
 {{- fail "genesis.document and genesis.existingConfigMap are both set: choose one." }}
 {{- end }}
+{{- if and $v.genesis.parts (not (and $v.genesis.existingConfigMap $v.genesis.networkHash)) }}
+{{- fail "genesis.parts needs genesis.existingConfigMap and genesis.networkHash: use the values.yaml that ./rensa genesis has written." }}
+{{- end }}
+{{- if include "rensa.ownAdminKeys" . }}
+{{- if not (include "rensa.validatorsSecret" .) }}
+{{- fail "node.validators.ownAdminKeys takes the keys from the validators' Secret: name it in node.validators.existingSecret." }}
+{{- end }}
+{{- if $v.lab.enabled }}
+{{- fail "lab.enabled gives the explorer one admin key for all nodes: set node.validators.ownAdminKeys=false, and name that key's Secret in node.admin.existingSecret." }}
+{{- end }}
+{{- if $v.node.admin.existingSecret }}
+{{- fail "node.admin.existingSecret is one admin key for all nodes, and node.validators.ownAdminKeys is one for each: choose one." }}
+{{- end }}
+{{- end }}
 {{- if and $v.production (not (include "rensa.genesisConfigMap" .)) }}
 {{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operations-node.md)." }}
 {{- end }}

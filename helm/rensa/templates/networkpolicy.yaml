@@ -63,6 +63,9 @@ spec:
         {{- if include "rensa.tested" . }}
         {{- include "rensa.pods" (dict "root" $ "component" "test") | nindent 8 }}
         {{- end }}
+        {{- if include "rensa.backupClaim" . }}
+        {{- include "rensa.pods" (dict "root" $ "component" "backup") | nindent 8 }}
+        {{- end }}
         {{- with .Values.networkPolicy.nodeClients }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

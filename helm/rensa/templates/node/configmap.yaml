@@ -18,7 +18,8 @@
 {{- if .Values.lab.enabled }}{{ $_ := set $set "rensa.lab.enabled" true }}{{ end }}
 {{- with .Values.node.mining.address }}{{ $_ := set $set "rensa.mining.address" . }}{{ end }}
 {{- with .Values.node.allowedKeys }}{{ $_ := set $set "rensa.peer.allowed-keys" (join "," .) }}{{ end }}
-{{- if include "rensa.genesisConfigMap" . }}{{ $_ := set $set "rensa.genesis-file" "/etc/rensa/genesis/genesis.json" }}{{ end }}
+{{- if include "rensa.genesisConfigMap" . }}{{ $_ := set $set "rensa.genesis-file" (include "rensa.genesisFile" .) }}{{ end }}
+{{- with .Values.genesis.networkHash }}{{ $_ := set $set "rensa.network-hash" . }}{{ end }}
 {{- if .Values.node.tls.existingSecret }}
 {{- $_ := set $set "rensa.peer.tls.certificate" "/etc/rensa/tls/tls.crt" }}
 {{- $_ := set $set "rensa.peer.tls.key" "/etc/rensa/tls/tls.key" }}

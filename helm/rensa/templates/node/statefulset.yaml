@@ -1,6 +1,7 @@
 {{- $name := printf "%s-node" (include "rensa.fullname" .) }}
 {{- $genesis := include "rensa.genesisConfigMap" . }}
 {{- $validators := include "rensa.validatorsSecret" . }}
+{{- $ownAdminKeys := include "rensa.ownAdminKeys" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -76,9 +77,13 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
-            # Pods beyond the last key are followers with keys of their own.
+            # A pod without this file is a follower, and has its key in its volume.
             - name: RENSA_KEY_FILE
               value: /etc/rensa/validators/node-$(POD_INDEX).key
+            {{- end }}
+            {{- if $ownAdminKeys }}
+            - name: RENSA_ADMIN_KEY_FILE
+              value: /etc/rensa/validators/node-$(POD_INDEX).admin-key
             {{- end }}
             {{- include "rensa.env" .Values.node | nindent 12 }}
           {{- with .Values.node.extraEnvFrom }}
@@ -106,8 +111,10 @@ spec:
               readOnly: true
             {{- end }}
             {{- if $validators }}
+            # The container gets only the folder of its own pod. The kubelet creates an empty one for a follower.
             - name: validators
               mountPath: /etc/rensa/validators
+              subPathExpr: $(POD_INDEX)
               readOnly: true
             {{- end }}
             - name: tmp
@@ -119,10 +126,8 @@ spec:
         - name: config
           configMap:
             name: {{ $name }}
-        {{- with $genesis }}
-        - name: genesis
-          configMap:
-            name: {{ . }}
+        {{- if $genesis }}
+        {{- include "rensa.genesisVolume" . | nindent 8 }}
         {{- end }}
         {{- with .Values.node.tls.existingSecret }}
         - name: tls
@@ -130,11 +135,25 @@ spec:
             secretName: {{ . }}
             defaultMode: 0440
         {{- end }}
-        {{- with $validators }}
+        {{- if $validators }}
         - name: validators
-          secret:
-            secretName: {{ . }}
+          projected:
             defaultMode: 0440
+            sources:
+              # No container sees these files. They make the pod wait for a missing Secret, instead of starting as a follower.
+              - secret:
+                  name: {{ $validators }}
+              # One folder per pod. The list is longer than the number of pods, so that scaling restarts none.
+              - secret:
+                  name: {{ $validators }}
+                  optional: true
+                  items:
+                    {{- range $pod := until (max 64 .Values.node.replicas | int) }}
+                    - {key: node-{{ $pod }}.key, path: {{ $pod }}/node-{{ $pod }}.key}
+                    {{- if $ownAdminKeys }}
+                    - {key: node-{{ $pod }}.admin-key, path: {{ $pod }}/node-{{ $pod }}.admin-key}
+                    {{- end }}
+                    {{- end }}
         {{- end }}
         # For native libraries and the cache of Vert.x.
         - name: tmp

@@ -339,7 +339,7 @@ class ChartHabitsTest {
 
     private static List<Manifest> workloads(Scenario scenario) {
         return withPods(scenario).stream()
-                .filter(object -> !object.kind().equals("Pod"))
+                .filter(object -> !Set.of("Pod", "CronJob").contains(object.kind()))
                 .toList();
     }
 

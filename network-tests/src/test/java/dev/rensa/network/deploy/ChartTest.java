@@ -56,20 +56,6 @@ class ChartTest {
     }
 
     @Test
-    void shouldGiveEachValidatorItsKeyByTheNumberOfItsPod() {
-        Manifest nodes = new Scenario("quorum").object("StatefulSet", "rensa-node");
-        JsonNode container = nodes.pod().at("/spec/containers/0");
-
-        assertThat(container.at("/env")).anySatisfy(variable -> {
-            assertThat(variable.path("name").asText()).isEqualTo("RENSA_KEY_FILE");
-            assertThat(variable.path("value").asText()).isEqualTo("/etc/rensa/validators/node-$(POD_INDEX).key");
-        });
-        assertThat(container.at("/volumeMounts"))
-                .anySatisfy(
-                        mount -> assertThat(mount.path("mountPath").asText()).isEqualTo("/etc/rensa/validators"));
-    }
-
-    @Test
     void shouldRenderWhatIsOffByDefault() {
         List<Manifest> objects = Scenario.DEFAULT.render(
                 "--set", "ingress.enabled=true,ingress.hosts.explorer=chain.example.com,ingress.tlsSecret=chain-tls",
@@ -115,6 +101,10 @@ class ChartTest {
         lab.enabled=true,node.admin.existingSecret=a,networkPolicy.explorerClients[0].ipBlock.cidr=10.0.0.0/8 | name it in explorer.admin.existingSecret
         lab.enabled=true,node.admin.existingSecret=a,networkPolicy.enabled=false,ingress.enabled=true,ingress.hosts.explorer=e.org | name it in explorer.admin.existingSecret
         explorer.config.rensa\\.explorer\\.admin-key=a    | is set by the chart
+        genesis.existingConfigMap=g,genesis.parts=2        | genesis.parts needs genesis.existingConfigMap and genesis.networkHash
+        node.validators.ownAdminKeys=true                  | name it in node.validators.existingSecret
+        node.validators.ownAdminKeys=true,node.validators.existingSecret=v,node.admin.existingSecret=a | is one for each: choose one
+        node.validators.ownAdminKeys=true,node.validators.existingSecret=v,lab.enabled=true | one admin key for all nodes: set
         genesis.document=a,genesis.existingConfigMap=b     | both set: choose one
         networkPolicy.walletClients[0].ipBlock.cidr=10.0.0.0/8 | name it in wallet.admin.existingSecret
         wallet.config.rensa\\.wallet\\.access\\.admin-key=a   | is set by the chart

@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -32,9 +34,11 @@ final class KubernetesModel {
     /** Every kind that we install; another one has to be entered here first. */
     private static final Map<String, Class<? extends HasMetadata>> TYPES = List.of(
                     ConfigMap.class,
+                    CronJob.class,
                     Deployment.class,
                     HTTPRoute.class,
                     Ingress.class,
+                    Job.class,
                     Namespace.class,
                     NetworkPolicy.class,
                     PersistentVolumeClaim.class,

@@ -61,7 +61,11 @@ record Manifest(JsonNode tree) {
 
     /** The template of its pods; of a pod, itself. Missing where it has none. */
     JsonNode pod() {
-        return kind().equals("Pod") ? tree : at("/spec/template");
+        return switch (kind()) {
+            case "Pod" -> tree;
+            case "CronJob" -> at("/spec/jobTemplate/spec/template");
+            default -> at("/spec/template");
+        };
     }
 
     boolean hasPods() {

@@ -67,6 +67,41 @@ class ClusterExamplesIT {
     }
 
     @Test
+    void shouldRunTheManifestsOfQuarkusAndKeepTheirData() throws IOException {
+        for (String service : List.of("node", "wallet", "explorer")) {
+            namespace.apply(
+                    Files.readString(Namespace.ROOT.resolve(service + "-service/target/kubernetes/kubernetes.yml"))
+                            .replaceAll("image: \\S*(rensa/\\w+):.*", "image: $1:" + Namespace.TAG));
+        }
+        network.awaitAgreement(3);
+        PodHttp wallet = new PodHttp(namespace, "deployment/rensa-wallet");
+        network.await(
+                "the wallet is ready",
+                () -> wallet.get("127.0.0.1:9000", "/q/health/ready").status() == 200);
+        JsonNode account = wallet.post("127.0.0.1:8090", "/wallets", Map.of("label", "kept"))
+                .body();
+        String key = nodeKey(0);
+
+        namespace.kubectl("delete", "pods", "--all");
+
+        network.awaitAgreement(3);
+        assertThat(nodeKey(0)).isEqualTo(key);
+        Map<String, ?> coins = Map.of("address", account.required("address").asText(), "coins", "5");
+        network.await(
+                "the faucet pays",
+                () -> wallet.post("127.0.0.1:8090", "/faucet", coins).status() == 202);
+        String path = "/wallets/" + account.required("id").asText();
+        assertThat(wallet.get("127.0.0.1:8090", path).body().path("address")).isEqualTo(account.required("address"));
+        network.await(
+                "the last node has the payment",
+                () -> network.askNode(2, "/accounts/" + coins.get("address"))
+                                .path("balance")
+                                .asLong()
+                        > 0);
+        network.awaitIndex();
+    }
+
+    @Test
     void shouldSplitAndHealInTheLab() {
         createAdminKeys("rensa-admin", "rensa-explorer-admin");
         network.install(example("lab"), "--set=node.replicas=2,wallet.enabled=false");
@@ -168,13 +203,8 @@ class ClusterExamplesIT {
 
     @Test
     void shouldRunTheQuorumNetworkOfTheGenesisCommand() throws IOException {
-        Namespace.run(
-                Namespace.ROOT.resolve("rensa").toString(),
-                "genesis",
-                "--name=points",
-                "--heartbeat=5",
-                "--directory=" + directory);
-        namespace.kubectl("apply", "--filename=" + directory.resolve("secrets.yaml"));
+        GeneratedFiles.by(directory, "genesis", "--name=points", "--heartbeat=5")
+                .applySecrets(namespace);
         namespace.kubectl("create", "configmap", "points-genesis", "--from-file=" + directory.resolve("genesis.json"));
 
         // The names of the Secrets contain the network's hash.
@@ -188,7 +218,7 @@ class ClusterExamplesIT {
                 Files.readString(Installation.CHART.resolve("ci/quorum-values.yaml"))
                         .replace("existingSecret: points", "existingSecret: " + secrets));
 
-        network.install("--values=" + values);
+        network.install("--values=" + values, "--set=backup.existingClaim=");
         network.awaitAgreement(5);
 
         assertThat(network.helmTest()).contains("Every node has the new final block.");

@@ -33,6 +33,10 @@ final class Namespace implements AutoCloseable {
         return namespace;
     }
 
+    String name() {
+        return name;
+    }
+
     /** The output of a program that must succeed. */
     static String run(String... command) {
         RensaScript.Outcome outcome = PROGRAM.run(command);

@@ -38,6 +38,10 @@ record PodHttp(Namespace namespace, String pod) {
         return send("POST", address, path, JSON.valueToTree(body).toString(), headers);
     }
 
+    Response put(String address, String path, String... headers) {
+        return send("PUT", address, path, "", headers);
+    }
+
     private Response send(String method, String address, String path, String body, String... headers) {
         List<String> lines = new ArrayList<>(List.of(
                 method + " " + path + " HTTP/1.0",

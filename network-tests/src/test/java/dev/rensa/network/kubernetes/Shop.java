@@ -64,7 +64,12 @@ final class Shop {
                                                 .path("mempoolTransactions")
                                                 .asInt(-1)
                                         == 0
-                                && balance(node, recipient) == expected));
+                                && received(node) == expected));
+    }
+
+    /** The sum of the payments in the ledger of a node. */
+    long received(int node) {
+        return balance(node, recipient);
     }
 
     private long balance(int node, String address) {

@@ -1,0 +1,129 @@
+{{- /* A Job that runs one command of the node's program. It gets no key. Takes (dict "root" $ "args" … "data" a volume). */}}
+{{- define "rensa.backupJob" -}}
+{{- $v := .root.Values }}
+{{- $writes := eq (first .args) "backup" }}
+{{- $genesis := and (not $writes) (include "rensa.genesisConfigMap" .root) -}}
+backoffLimit: {{ ternary 2 0 $writes }}
+template:
+  metadata:
+    labels:
+      {{- include "rensa.labels" (dict "root" .root "component" "backup") | nindent 6 }}
+  spec:
+    {{- /* A restored volume must be where a node may run. The nodes' rules about other pods do not apply. */}}
+    {{- include "rensa.podBase" (dict "root" .root "values" (set (omit $v.node "affinity") "affinity" (pick (default dict $v.node.affinity) "nodeAffinity"))) | nindent 4 }}
+    restartPolicy: Never
+    containers:
+      - name: {{ first .args }}
+        image: {{ include "rensa.image" (dict "root" .root "image" $v.node.image) }}
+        imagePullPolicy: {{ $v.image.pullPolicy }}
+        securityContext:
+          {{- include "rensa.containerSecurity" .root | nindent 10 }}
+        args: {{ toJson .args }}
+        env:
+          - name: RENSA_DATA_DIR
+            value: /var/lib/rensa
+          {{- if $genesis }}
+          - name: RENSA_GENESIS_FILE
+            value: {{ include "rensa.genesisFile" .root }}
+          {{- end }}
+          - name: JAVA_TOOL_OPTIONS
+            value: {{ $v.node.jvmOptions | quote }}
+        resources:
+          {{- toYaml $v.node.resources | nindent 10 }}
+        volumeMounts:
+          - name: backup
+            mountPath: /backup
+            readOnly: {{ not $writes }}
+          - name: data
+            mountPath: /var/lib/rensa
+          {{- if $genesis }}
+          - name: genesis
+            mountPath: /etc/rensa/genesis
+            readOnly: true
+          {{- end }}
+          - name: tmp
+            mountPath: /tmp
+    volumes:
+      - name: backup
+        persistentVolumeClaim:
+          claimName: {{ include "rensa.backupClaim" .root }}
+      - name: data
+        {{- toYaml .data | nindent 8 }}
+      {{- if $genesis }}
+      {{- include "rensa.genesisVolume" .root | nindent 6 }}
+      {{- end }}
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+{{- end }}
+{{- if include "rensa.backupClaim" . }}
+{{- $name := include "rensa.fullname" . }}
+{{- $labels := include "rensa.labels" (dict "root" $ "component" "backup") }}
+{{- $scratch := dict "emptyDir" (dict "sizeLimit" .Values.node.persistence.size) }}
+{{- $firstClaim := printf "data-%s-node-0" $name }}
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: {{ $name }}-backup
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  schedule: {{ .Values.backup.schedule | default "*/10 * * * *" | quote }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      # A run that cannot start or end would block all later ones.
+      activeDeadlineSeconds: 21600
+      {{- $args := list "backup" "/backup/chain" "--from" (printf "http://%s-node:8080" $name) }}
+      {{- include "rensa.backupJob" (dict "root" $ "args" $args "data" $scratch) | nindent 6 }}
+---
+# Manifests for kubectl create; see docs/kubernetes.md. No value starts a restore, because a value stays set.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-backup
+  labels:
+    {{- $labels | nindent 4 }}
+data:
+  verify: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: {{ $name }}-verify
+    spec:
+      {{- include "rensa.backupJob" (dict "root" $ "args" (list "verify" "/backup/chain") "data" $scratch) | nindent 6 }}
+  restore: |
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: {{ $firstClaim }}
+      labels:
+        {{- include "rensa.selector" (dict "root" $ "component" "node") | nindent 8 }}
+    spec:
+      {{- include "rensa.claim" .Values.node.persistence | nindent 6 }}
+    ---
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: {{ $name }}-restore
+    spec:
+      {{- $data := dict "persistentVolumeClaim" (dict "claimName" $firstClaim) }}
+      {{- include "rensa.backupJob" (dict "root" $ "args" (list "restore" "/backup/chain") "data" $data) | nindent 6 }}
+{{- if .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $name }}-backup
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "rensa.selector" (dict "root" $ "component" "backup") | nindent 6 }}
+  policyTypes: [Ingress, Egress]
+  egress:
+    {{- include "rensa.nodesEgress" . | nindent 4 }}
+    {{- include "rensa.dnsEgress" . | nindent 4 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,98 @@
+package dev.rensa.network.deploy;
+
+import static dev.rensa.network.deploy.Manifest.elements;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The keys, the genesis and the backup of a quorum network in the chart. */
+@Tag("system")
+class ChartQuorumTest {
+
+    private static final Scenario QUORUM = new Scenario("quorum");
+
+    @Test
+    void shouldMountOnlyTheKeysWithTheNumberOfThePod() {
+        JsonNode pod = QUORUM.object("StatefulSet", "rensa-node").pod().path("spec");
+        JsonNode container = pod.at("/containers/0");
+
+        assertThat(named(container.path("volumeMounts"), "validators")
+                        .path("subPathExpr")
+                        .asText())
+                .isEqualTo("$(POD_INDEX)");
+        assertThat(named(container.path("env"), "RENSA_KEY_FILE").path("value").asText())
+                .isEqualTo("/etc/rensa/validators/node-$(POD_INDEX).key");
+        JsonNode sources = named(pod.path("volumes"), "validators").at("/projected/sources");
+        assertThat(sources.at("/0/secret").has("optional"))
+                .as("a pod waits for a missing Secret")
+                .isFalse();
+        assertThat(elements(sources.at("/1/secret/items")))
+                .filteredOn(item -> item.path("path").asText().startsWith("1/"))
+                .map(item -> item.path("key").asText())
+                .containsExactly("node-1.key", "node-1.admin-key");
+    }
+
+    @Test
+    void shouldGiveTheValidatorsSecretToNoOtherPodAndToNoVariable() {
+        assertThat(QUORUM.objects())
+                .filteredOn(object -> object.tree().toString().contains("points-validators"))
+                .singleElement()
+                .satisfies(nodes ->
+                        assertThat(nodes.pod().at("/spec/containers").toString()).doesNotContain("points-validators"));
+    }
+
+    @Test
+    void shouldRestartNoValidatorForANewFollower() {
+        assertThat(Scenario.find(QUORUM.render("--set", "node.replicas=9"), "StatefulSet", "rensa-node")
+                        .pod())
+                .isEqualTo(QUORUM.object("StatefulSet", "rensa-node").pod());
+    }
+
+    @Test
+    void shouldMountAllPartsOfALargeGenesisAndPinItsHash() {
+        String hash = "ab".repeat(32);
+        List<Manifest> objects = QUORUM.render("--set", "genesis.parts=2,genesis.networkHash=" + hash);
+
+        JsonNode volumes =
+                Scenario.find(objects, "StatefulSet", "rensa-node").pod().at("/spec/volumes");
+        assertThat(named(volumes, "genesis").path("projected").findValuesAsText("name"))
+                .containsExactly("points-genesis-0", "points-genesis-1");
+        assertThat(Scenario.find(objects, "ConfigMap", "rensa-node").settings())
+                .containsEntry("rensa.genesis-file", "/etc/rensa/genesis")
+                .containsEntry("rensa.network-hash", hash);
+    }
+
+    @Test
+    void shouldLetTheBackupReachTheNodes() {
+        JsonNode labels = QUORUM.object("CronJob", "rensa-backup").pod().at("/metadata/labels");
+
+        assertThat(elements(QUORUM.object("NetworkPolicy", "rensa-node").at("/spec/ingress/1/from")))
+                .anySatisfy(from -> assertThat(Manifest.texts(labels))
+                        .containsAllEntriesOf(Manifest.texts(from.at("/podSelector/matchLabels"))));
+    }
+
+    @Test
+    void shouldOfferARestoreIntoTheFirstNodesClaimAndNeverStartIt() {
+        JsonNode offered = QUORUM.object("ConfigMap", "rensa-backup").at("/data");
+        List<Manifest> restore = Manifest.allOf(offered.path("restore").asText());
+        restore.forEach(KubernetesModel::parse);
+        Manifest.allOf(offered.path("verify").asText()).forEach(KubernetesModel::parse);
+
+        assertThat(Scenario.find(restore, "PersistentVolumeClaim", "data-rensa-node-0")
+                        .at("/spec"))
+                .isEqualTo(QUORUM.object("StatefulSet", "rensa-node").at("/spec/volumeClaimTemplates/0/spec"));
+        assertThat(Scenario.find(restore, "Job", "rensa-restore").pod().findValuesAsText("claimName"))
+                .containsExactly("points-backup", "data-rensa-node-0");
+        assertThat(QUORUM.objects()).map(Manifest::kind).doesNotContain("Job");
+    }
+
+    private static JsonNode named(JsonNode list, String name) {
+        return elements(list)
+                .filter(element -> element.path("name").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
