@@ -19,9 +19,7 @@ spec:
       automountServiceAccountToken: false
       # Kubernetes would create variables for services, such as RENSA_NODE_PORT, which look like settings.
       enableServiceLinks: false
-      securityContext:
-        seccompProfile:
-          type: RuntimeDefault
+      terminationGracePeriodSeconds: 30
       containers:
         - name: rensa-explorer
           env:
@@ -32,3 +30,5 @@ spec:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
+            seccompProfile:
+              type: RuntimeDefault

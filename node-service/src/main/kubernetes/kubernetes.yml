@@ -26,15 +26,15 @@ spec:
       automountServiceAccountToken: false
       # Kubernetes would create variables for services, such as RENSA_NODE_PORT, which look like settings.
       enableServiceLinks: false
-      securityContext:
-        seccompProfile:
-          type: RuntimeDefault
+      terminationGracePeriodSeconds: 30
       containers:
         - name: rensa-node
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
+            seccompProfile:
+              type: RuntimeDefault
   volumeClaimTemplates:
     - metadata:
         name: data
