@@ -1,4 +1,4 @@
-# Work on the data of a node that is stopped: checking its store, its chain as a file.
+# Work on the data of a node that is stopped: checking its store, its chain as a file. Backup and restore.
 
 maintenance() {
     local command=${1:-} name=${2:-} file=
@@ -7,16 +7,31 @@ maintenance() {
             [ $# -eq 2 ] || { [ $# -eq 3 ] && [ "$3" = --signatures ]; } \
                 || fail "Usage: ./rensa node verify NAME [--signatures]"
             ;;
-        export | import)
+        export | import | backup)
             [ $# -eq 3 ] || fail "Usage: ./rensa node $command NAME FILE"
-            file=$3
-            case $file in
-                /*) ;;
-                *) file=$PWD/$file ;;
-            esac
+            file=$(maintenance_path "$3")
             ;;
-        *) fail "node has no command '$command'. There are: verify, export, import." ;;
+        *) fail "node has no command '$command'. There are: verify, export, import, backup." ;;
     esac
+    if [ "$command" = verify ]; then
+        shift 2
+        maintenance_run "$name" verify "$@"
+    else
+        maintenance_run "$name" "$command" "$file"
+    fi
+}
+
+maintenance_path() {
+    case $1 in
+        /*) printf '%s' "$1" ;;
+        *) printf '%s' "$PWD/$1" ;;
+    esac
+}
+
+# Replaces this shell with a command of the node's program, on the data of a stopped node.
+maintenance_run() {
+    local name=$1
+    shift
     network_check_name "$name"
     case $name in
         node-*) ;;
@@ -33,12 +48,46 @@ maintenance() {
         RENSA_GENESIS_FILE=$(genesis_file)
         export RENSA_GENESIS_FILE
     fi
-    if [ "$command" = verify ]; then
-        shift 2
-        set -- verify "$@"
-    else
-        set -- "$command" "$file"
-    fi
     exec "$JAVA_HOME/bin/java" -Xmx512m -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
         --sun-misc-unsafe-memory-access=allow "$(process_mark "$name")" -jar "$(build_artifact node-service)" "$@"
+}
+
+# A folder is a backup, anything else a receipt.
+maintenance_verify() {
+    jdk_use
+    if [ ! -d "${1:-}" ]; then
+        genesis_run receipt "$@"
+        return
+    fi
+    [ $# -eq 1 ] || { [ $# -eq 3 ] && [ "$2" = --genesis ]; } || fail "Usage: ./rensa verify FOLDER [--genesis FILE]"
+    [ $# -eq 1 ] || export RENSA_GENESIS_FILE=$3
+    RENSA_DATA_DIR=$(mktemp -d)
+    export RENSA_DATA_DIR
+    trap 'rm -rf "$RENSA_DATA_DIR"' EXIT
+    genesis_run verify "$1"
+}
+
+maintenance_backup() {
+    [ $# -eq 1 ] || { [ $# -eq 3 ] && [ "$2" = --from ]; } || fail "Usage: ./rensa backup FOLDER [--from URL]"
+    settings_load
+    jdk_use
+    genesis_run backup "$1" --from "${3:-$(service_url node-1)}"
+}
+
+# The value of rensa.trusted-block that the last restore has printed. Every node starts with it.
+maintenance_restored_file() {
+    printf '%s' "$(genesis_folder)/trusted-block"
+}
+
+# Restores into node-1. The other nodes download the chain from it.
+maintenance_restore() {
+    local output
+    [ $# -eq 1 ] || fail "Usage: ./rensa restore FOLDER"
+    [ -n "$(genesis_file)" ] || fail "$home holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md."
+    [ -z "$(process_running)" ] || fail "The network is running. Stop it first: ./rensa down."
+    say "Restoring the chain of node-1 …"
+    output=$(maintenance_run node-1 restore "$(maintenance_path "$1")") || exit
+    printf '%s\n' "${output##*rensa.trusted-block=}" >"$(maintenance_restored_file)"
+    say "$output"
+    say "./rensa up gives this setting to the nodes of $home."
 }

@@ -94,6 +94,8 @@ process_start() {
             group=$(home_peer_group)
             [ -z "$group" ] || set -- "$@" "-Drensa.peer.group=$group" -Drensa.peer.admit-ungrouped=true
             [ -z "$(genesis_file)" ] || set -- "$@" "-Drensa.genesis-file=$(genesis_file)"
+            [ ! -r "$(maintenance_restored_file)" ] \
+                || set -- "$@" "-Drensa.trusted-block=$(cat "$(maintenance_restored_file)")"
             ;;
         *) set -- -Xmx256m "$@" "-Drensa.$name.nodes=$(service_node_urls)" ;;
     esac

@@ -29,8 +29,8 @@ class HouseRulesTest extends PackageRules {
             Map.entry("snapshot", Set.of("peer", "chain")),
             Map.entry("store", Set.of("chain")),
             Map.entry("quorum", Set.of("chain", "mempool", "mining", "peer", "gossip")),
-            Map.entry("setup", Set.of()),
-            Map.entry("maintenance", Set.of("chain", "store")),
+            Map.entry("setup", Set.of("quorum")),
+            Map.entry("maintenance", Set.of("chain", "store", "quorum")),
             Map.entry("core", Set.of("chain", "mempool", "peer", "gossip", "sync", "snapshot")),
             Map.entry("api", Set.of("chain", "mempool", "mining", "peer", "lab", "sync", "snapshot", "core")),
             Map.entry(

@@ -41,7 +41,7 @@ class AnswerBudget {
     private static final String RETRY_SECONDS = "1";
 
     private static final Pattern LARGE_RESPONSES =
-            Pattern.compile("/chain(/raw)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
+            Pattern.compile("/chain(/raw|/certificates)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
 
     /** Runs before any work on the response. */
     private static final int BEFORE_ALL_OTHERS = -9_998;

@@ -63,6 +63,7 @@ public final class ApiDescription implements OASFilter {
             Map.entry(
                     "POST /validators/resume",
                     "Resume voting although this validator has lost its vote records (administrative)"),
+            Map.entry("GET /chain/certificates", "The packed certificates of 2,000 blocks, starting at a height"),
             Map.entry("GET /transactions/{id}/receipt", "A document that proves offline that a transaction is final"),
             Map.entry("DELETE /lab/links", "Heal all links (administrative)"),
             Map.entry("DELETE /lab/links/{nodeKey}", "Heal the link to one node (administrative)"));

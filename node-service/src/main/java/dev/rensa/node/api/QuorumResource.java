@@ -5,14 +5,16 @@ import dev.rensa.node.chain.TransactionPosition;
 import dev.rensa.protocol.api.QuorumApi;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import java.util.concurrent.CompletionStage;
 
-/** Validators and receipts. */
+/** Validators, certificates and receipts. */
 public class QuorumResource implements QuorumApi {
 
     private final ValidatorControl validators;
@@ -41,6 +43,15 @@ public class QuorumResource implements QuorumApi {
     @Override
     public CompletionStage<ValidatorsView> resumeVoting() {
         return validators.resume().thenApply(_ -> validators.view());
+    }
+
+    @Override
+    public byte[] certificates(long from) {
+        ByteWriter page = new ByteWriter(Certificate.MAX_BYTES);
+        validators
+                .certificates(RequestChecks.inRange("from", from, 0, Long.MAX_VALUE))
+                .forEach(certificate -> certificate.write(page));
+        return page.toBytes();
     }
 
     @Override

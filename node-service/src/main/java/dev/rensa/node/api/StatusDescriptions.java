@@ -43,6 +43,7 @@ final class StatusDescriptions {
             Map.entry("GET /accounts/{address}/proof", List.of(413)),
             Map.entry("POST /transactions", List.of(409, 422, 429)),
             Map.entry("GET /transactions/{id}/receipt", List.of(404)),
+            Map.entry("GET /chain/certificates", List.of(404)),
             Map.entry("GET /validators", List.of(404)),
             Map.entry("PUT /validators/{nodeKey}", List.of(404, 409)),
             Map.entry("DELETE /validators/{nodeKey}", List.of(404, 409)),

@@ -5,8 +5,10 @@ import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.service.http.ProblemException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -26,6 +28,9 @@ public interface ValidatorControl {
     Optional<FinalityView> finality(BlockEntry block);
 
     ValidatorsView view();
+
+    /** The certificates of one page of blocks, by ascending height. */
+    List<Certificate> certificates(long from);
 
     /**
      * Proof that the transaction at a position of a canonical block is final; empty while the proof has not arrived.

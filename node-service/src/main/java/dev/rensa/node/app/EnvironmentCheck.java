@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.discovery.Candidate;
+import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.IOException;
@@ -17,8 +18,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Logs problems of the node's environment: a wrong clock, a slow or full disk, or no peers. It runs on its own thread,
- * because an unresponsive disk blocks the writer.
+ * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, or no peers. It runs on
+ * its own thread, because an unresponsive disk blocks the writer.
  */
 final class EnvironmentCheck implements AutoCloseable {
 
@@ -44,6 +45,7 @@ final class EnvironmentCheck implements AutoCloseable {
                 log(() -> clock(node.core.clock()), 1, "This node's clock is correct again"),
                 log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
+                log(() -> node.quorum.flatMap(it -> history(it.standing())), 1, "This node's history is valid again"),
                 log(
                         () -> peers(node.transport.links().size(), node.search.candidates()),
                         NO_PEERS_CHECKS,
@@ -74,6 +76,10 @@ final class EnvironmentCheck implements AutoCloseable {
 
     static Optional<Condition> clock(ClockReport clock) {
         return clock.problem().map(what -> new Condition(List.of(clock.state(), clock.blockedMillis() > 0), what));
+    }
+
+    private static Optional<Condition> history(ConsensusRole role) {
+        return role.problem().filter(_ -> role.isAbandoned()).map(what -> new Condition("abandoned", what));
     }
 
     static Optional<Condition> writer(long busyMillis) {

@@ -5,12 +5,17 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
 import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.maintenance.BackupSource;
+import dev.rensa.node.maintenance.ChainBackup;
 import dev.rensa.node.maintenance.ChainExport;
 import dev.rensa.node.maintenance.ChainImport;
+import dev.rensa.node.maintenance.ChainRestore;
+import dev.rensa.node.maintenance.HttpBackupSource;
 import dev.rensa.node.maintenance.MaintenanceException;
 import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.maintenance.StoreCheck;
 import dev.rensa.node.quorum.QuorumAudit;
+import dev.rensa.node.quorum.VotingConsensus;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
@@ -22,6 +27,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -40,9 +46,13 @@ final class MaintenanceCommands {
                                   every signature too
           export FILE             write the canonical chain into a file
           import FILE             import the blocks of such a file, validating each as if a peer had sent it
+          backup FOLDER           quorum networks: add the final blocks that the backup in the folder lacks
+          restore FOLDER          quorum networks: restore a lost ledger into a node without a chain (docs/backup.md)
           help                    this text
 
         Without a data directory:
+          backup FOLDER --from URL   back up a running node of a quorum network
+          verify FOLDER           check a backup completely, on a temporary store in rensa.data-dir
 
           genesis --name NAME     create your own network; genesis --help lists the options
           validator-key           create your own validator's key, for a network of several organisations
@@ -97,6 +107,13 @@ final class MaintenanceCommands {
             return switch (arguments) {
                 case List<String> all when all.equals(List.of("verify")) -> verify(false);
                 case List<String> all when all.equals(List.of("verify", "--signatures")) -> verify(true);
+                case List<String> all when is(all, "verify") -> verifyBackup(Path.of(all.get(1)));
+                case List<String> all when is(all, "restore") -> restore(Path.of(all.get(1)));
+                case List<String> all when is(all, "backup") -> backUpStore(Path.of(all.get(1)));
+                case List<String> all
+                when all.size() == 4
+                        && is(all.subList(0, 2), "backup")
+                        && all.get(2).equals("--from") -> backUpNode(Path.of(all.get(1)), all.get(3));
                 case List<String> all when is(all, "export") -> export(Path.of(all.get(1)));
                 case List<String> all when is(all, "import") -> take(Path.of(all.get(1)));
                 case List<String> all
@@ -123,7 +140,9 @@ final class MaintenanceCommands {
     }
 
     private static boolean is(List<String> arguments, String command) {
-        return arguments.size() == 2 && arguments.getFirst().equals(command);
+        return arguments.size() == 2
+                && arguments.getFirst().equals(command)
+                && !arguments.getLast().startsWith("--");
     }
 
     private int verify(boolean signatures) {
@@ -150,8 +169,7 @@ final class MaintenanceCommands {
     private static void refuseQuorum(Genesis genesis) {
         if (genesis.quorum().isPresent()) {
             throw new CannotStartException(
-                    "The chain of a quorum network cannot be exported to a file: let a new node synchronise"
-                            + " instead, or copy the accounts to a new network (genesis --accounts-of).");
+                    "A chain file has no certificates. On a quorum network use the commands backup and restore.");
         }
     }
 
@@ -173,6 +191,40 @@ final class MaintenanceCommands {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth());
             new ChainImport(chain, storage::persist, InstantSource.system(), progress).run(file);
         }
+        return DONE;
+    }
+
+    private int backUpNode(Path folder, String url) {
+        try (HttpBackupSource node = new HttpBackupSource(url)) {
+            ChainBackup.run(node, folder, progress);
+        }
+        return DONE;
+    }
+
+    private int backUpStore(Path folder) {
+        NodeConfig config = settings.get();
+        Genesis genesis = ChainBackup.requireQuorum(GenesisChoice.of(config));
+        try (RocksStorage storage = RocksStorage.open(existingStore(config))) {
+            VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
+            Chain chain = Chain.open(genesis, storage, config.maxReorgDepth(), BackgroundWork.AT_ONCE, consensus);
+            ChainBackup.run(BackupSource.of(chain, consensus), folder, progress);
+        }
+        return DONE;
+    }
+
+    private int verifyBackup(Path folder) {
+        NodeConfig config = settings.get();
+        Optional<Genesis> expected = config.genesisFile().map(_ -> GenesisChoice.of(config));
+        new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
+                .verify(config.dataDir().resolve("verify-scratch"));
+        return DONE;
+    }
+
+    private int restore(Path folder) {
+        NodeConfig config = settings.get();
+        Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
+        new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
+                .restore(RunningNode.chainDirectory(config));
         return DONE;
     }
 

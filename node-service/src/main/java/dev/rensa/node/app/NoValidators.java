@@ -6,9 +6,11 @@ import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -32,6 +34,11 @@ final class NoValidators implements ValidatorControl {
 
     @Override
     public ValidatorsView view() {
+        throw refusal();
+    }
+
+    @Override
+    public List<Certificate> certificates(long from) {
         throw refusal();
     }
 

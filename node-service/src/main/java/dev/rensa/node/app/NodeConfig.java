@@ -36,7 +36,7 @@ public interface NodeConfig {
 
     /**
      * A recent final block of a quorum network, as {@code HEIGHT:HASH}. The node accepts no chain without it, so the
-     * keys of former validators cannot deceive it.
+     * keys of former validators cannot deceive it. After a restore it is {@code HEIGHT:HASH:SLOT}.
      */
     Optional<String> trustedBlock();
 

@@ -1,8 +1,11 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.quorum.EpochState;
 import dev.rensa.node.quorum.TrustedBlock;
 import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.quorum.Proposal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,22 +23,51 @@ final class QuorumStart {
      * Lets the node accept only chains with the trusted block.
      *
      * @param setting {@code rensa.trusted-block}
-     * @throws CannotStartException if the setting is wrong, or the stored chain has another block
+     * @throws CannotStartException if the setting is wrong or missing, or the stored chain contradicts it
      */
-    static void trust(String setting, Optional<VotingConsensus> consensus, ChainView chain) {
-        TrustedBlock trusted = TrustedBlock.parse(setting)
-                .orElseThrow(() -> new CannotStartException(
-                        "rensa.trusted-block must be a block's height and hash with a colon between them."));
+    static void trust(Optional<String> setting, Optional<VotingConsensus> consensus, ChainView chain) {
+        Optional<TrustedBlock> trusted = setting.map(text -> TrustedBlock.parse(text)
+                .orElseThrow(() -> new CannotStartException("rensa.trusted-block must be a block's height and hash"
+                        + " with a colon between them, or the value that the command restore has printed.")));
+        trusted.ifPresent(block -> {
+            requireOnChain(block, chain);
+            consensus
+                    .orElseThrow(() -> new CannotStartException(
+                            "rensa.trusted-block is only for quorum networks. Remove the setting."))
+                    .trust(block);
+        });
+        consensus.ifPresent(votes -> requireSettingOfRestore(trusted, votes.state(), chain));
+    }
+
+    private static void requireOnChain(TrustedBlock trusted, ChainView chain) {
         if (chain.bestAt(trusted.height())
                 .filter(stored -> trusted.excludes(trusted.height(), stored.hash()))
                 .isPresent()) {
             throw new CannotStartException("This node has another block at height " + trusted.height()
                     + " than rensa.trusted-block names. Correct the setting, or delete the node's chain.");
         }
-        consensus
-                .orElseThrow(() -> new CannotStartException(
-                        "rensa.trusted-block is only for quorum networks. Remove the setting."))
-                .trust(trusted);
+        if (chain.bestAt(trusted.height() + 1)
+                .filter(next -> trusted.abandons(next.header()))
+                .isPresent()) {
+            throw new CannotStartException("rensa.trusted-block says that the ledger was restored up to block "
+                    + trusted.height() + ", but this node has final blocks from before that restore, up to "
+                    + chain.bestHeader().height() + ". Save them with the command backup, into a new folder."
+                    + " Then restore the ledger from that folder, or delete this node's chain to give them up.");
+        }
+    }
+
+    /**
+     * A restored store knows its slot, but the other nodes learn it only from the setting. The value of an earlier
+     * restore would let their validators sign again for slots in which they have voted.
+     */
+    private static void requireSettingOfRestore(Optional<TrustedBlock> trusted, EpochState state, ChainView chain) {
+        BlockHeader tip = chain.bestHeader().header();
+        TrustedBlock needed = new TrustedBlock(tip.height(), state.tip(), state.tipSlot());
+        if (TrustedBlock.isRestoreBetween(Proposal.of(tip).slot(), state.tipSlot())
+                && !trusted.equals(Optional.of(needed))) {
+            throw new CannotStartException("This node's chain was restored from a backup. Start all nodes with "
+                    + "rensa.trusted-block=" + needed);
+        }
     }
 
     /**

@@ -114,7 +114,7 @@ final class RunningNode {
         } catch (StorageException e) {
             throw new CannotStartException("The chain cannot be opened (rensa.data-dir): " + e.getMessage());
         }
-        config.trustedBlock().ifPresent(setting -> QuorumStart.trust(setting, consensus, chain));
+        QuorumStart.trust(config.trustedBlock(), consensus, chain);
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         NodeEvents events = new NodeEvents(chain, stream, counters, clock);
         this.mempool = new Mempool(chain, NodeSettings.mempool(config), events);
@@ -268,7 +268,8 @@ final class RunningNode {
      */
     SyncProgress progress() {
         SyncProgress progress = core.progress();
-        return search.awaitsFirstPeer() ? progress.notReady() : progress;
+        boolean isAbandoned = quorum.filter(it -> it.standing().isAbandoned()).isPresent();
+        return search.awaitsFirstPeer() || isAbandoned ? progress.notReady() : progress;
     }
 
     private void searchSoon() {

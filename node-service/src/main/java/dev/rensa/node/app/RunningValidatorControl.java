@@ -22,6 +22,7 @@ import dev.rensa.protocol.api.ValidatorsView.VoteView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.Receipt;
@@ -151,6 +152,11 @@ final class RunningValidatorControl implements ValidatorControl {
                 vote.statement().kind().name().toLowerCase(Locale.ROOT),
                 vote.statement().block().toHex(),
                 HexFormat.of().formatHex(writer.toBytes()));
+    }
+
+    @Override
+    public List<Certificate> certificates(long from) {
+        return reader.certificates(from);
     }
 
     @Override

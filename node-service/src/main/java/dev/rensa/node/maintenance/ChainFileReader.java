@@ -28,7 +28,7 @@ final class ChainFileReader {
         private final BlockHash hash;
         private final byte[] bytes;
 
-        private RawBlock(BlockHeader header, BlockHash hash, byte[] bytes) {
+        RawBlock(BlockHeader header, BlockHash hash, byte[] bytes) {
             this.header = header;
             this.hash = hash;
             this.bytes = bytes;

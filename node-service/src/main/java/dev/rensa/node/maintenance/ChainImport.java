@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,18 +72,27 @@ public final class ChainImport {
                     + ", this node to the network " + chain.networkHash()
                     + ". Import it into a node with its genesis (rensa.genesis-file).");
         }
-        total = file.lastHeight();
         try {
-            OrderedPipeline.run(() -> nextNew(file), this::check, this::take);
+            takeAll(file::next, file.lastHeight());
         } finally {
             persist.run();
         }
         requireAtLeast(file);
     }
 
+    /**
+     * Validates and stores blocks.
+     *
+     * @param blocks null after the last one
+     */
+    void takeAll(Supplier<@Nullable RawBlock> blocks, long lastHeight) {
+        total = lastHeight;
+        OrderedPipeline.run(() -> nextNew(blocks), this::check, this::take);
+    }
+
     /** The next block that is not on the canonical chain; null at the end of the file. */
-    private OrderedPipeline.@Nullable Item<RawBlock> nextNew(ChainFileReader file) {
-        for (RawBlock raw = file.next(); raw != null; raw = file.next()) {
+    private OrderedPipeline.@Nullable Item<RawBlock> nextNew(Supplier<@Nullable RawBlock> blocks) {
+        for (RawBlock raw = blocks.get(); raw != null; raw = blocks.get()) {
             if (!isCanonical(raw)) {
                 return new OrderedPipeline.Item<>(raw, raw.bytes().length);
             }

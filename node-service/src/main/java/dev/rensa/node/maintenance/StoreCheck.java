@@ -113,7 +113,7 @@ public final class StoreCheck {
         return block;
     }
 
-    private static void delete(Path directory) throws IOException {
+    static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

@@ -7,7 +7,9 @@ import java.util.Optional;
  *
  * @param isValidator whether it is one of the current validators
  * @param isVoting false while its history is incomplete, or its key is used elsewhere
+ * @param isAbandoned whether its chain belongs to a history that was lost at a restore
  * @param slot the slot that is being decided
  * @param problem a human-readable reason why the consensus is stalled
  */
-public record ConsensusRole(boolean isValidator, boolean isVoting, long slot, Optional<String> problem) {}
+public record ConsensusRole(
+        boolean isValidator, boolean isVoting, boolean isAbandoned, long slot, Optional<String> problem) {}

@@ -2,6 +2,7 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.protocol.api.QuorumApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -27,7 +28,7 @@ public final class FinalityReader {
     private static final int MAX_MISSED = 100;
 
     /** Maximum distance to the next certificate: the number of headers in one peer response. */
-    private static final int MAX_HEADERS = 2_000;
+    private static final int MAX_HEADERS = QuorumApi.MAX_CERTIFIED_BLOCKS;
 
     /** More blocks than the most validators need to propose one each. */
     private static final int RECENT_BLOCKS = 100;
@@ -50,6 +51,7 @@ public final class FinalityReader {
         Validators validators = epochs.validatorsAt(header.height());
         Optional<Certificate> certificate = consensus.certificate(block.hash());
         long slot = Proposal.of(header).slot();
+        long before = finalSlotBefore(header);
         return Optional.of(new Finality(
                 validators.leader(slot),
                 slot,
@@ -60,10 +62,18 @@ public final class FinalityReader {
                                 .map(Vote::validator)
                                 .toList())
                         .orElse(List.of()),
-                LongStream.range(finalSlotBefore(header) + 1, slot)
-                        .limit(MAX_MISSED)
+                LongStream.range(before + 1, slot)
+                        .limit(TrustedBlock.isRestoreBetween(before, slot) ? 0 : MAX_MISSED)
                         .mapToObj(validators::leader)
                         .toList()));
+    }
+
+    /** The certificates that this node has for one page of blocks from a height on, by ascending height. */
+    public List<Certificate> certificates(long from) {
+        return LongStream.range(0, Math.min(MAX_HEADERS, chain.head().height() - from + 1))
+                .mapToObj(offset -> chain.canonicalHash(from + offset).flatMap(consensus::certificate))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private long finalSlotBefore(BlockHeader header) {

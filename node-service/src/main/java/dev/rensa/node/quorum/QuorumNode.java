@@ -53,6 +53,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Ballot ballot;
     private final Evidence evidence;
     private final StallDetector stalls;
+    private final RestoreWatch restores;
     private volatile ConsensusRole standing;
 
     /**
@@ -118,7 +119,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.proposals = new Proposals(mempool, random, validator::proposed);
         this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, random);
         this.stalls = new StallDetector(self.key(), validator);
-        this.standing = new ConsensusRole(false, false, 0, Optional.empty());
+        this.restores = new RestoreWatch(chain, consensus);
+        this.standing = new ConsensusRole(false, false, false, 0, Optional.empty());
     }
 
     /**
@@ -144,11 +146,13 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         clock.compare(others, validators);
         step();
         boolean isDue = !chain.isImporting() && hasWork();
+        Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
         standing = new ConsensusRole(
                 validator.isActive(),
-                validator.isVoting(),
+                validator.isVoting() && !restores.isAbandoned(),
+                restores.isAbandoned(),
                 validator.slots().current(),
-                stalls.look(nowMillis(), height(), isDue, validators, others));
+                restores.problem().or(() -> stall));
     }
 
     private void step() {
@@ -156,7 +160,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             validator.candidates().blocks().stream().filter(this::lacksBody).forEach(finalBlocks);
         }
         followChain();
-        if (isCaughtUp()) {
+        if (isCaughtUp() && !restores.isAbandoned()) {
             validator.step();
         }
     }
@@ -258,11 +262,21 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             when peers.isValidator(link) && candidate(request.block()).isPresent() ->
                 link.send(Proposals.answer(request, candidate(request.block()).orElseThrow()));
             default -> {
+                restores.received(headersIn(message), peer.offered());
                 consensus.offer(peer.offered());
                 node.received(peer.certified(), message);
             }
         }
         step();
+    }
+
+    private static List<BlockHeader> headersIn(Message message) {
+        return switch (message) {
+            case Message.Headers(var headers) -> headers;
+            case Message.AnnounceTip tip -> List.of(tip.header());
+            case Message.CompactBlock compact -> List.of(compact.header());
+            default -> List.of();
+        };
     }
 
     /** A block without a certificate, which a validator proposes. */
@@ -288,7 +302,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public boolean isNewValidator() {
-        return height() == 0 || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
+        return height() == 0
+                || consensus.isRestoredAt(chain.head().hash())
+                || consensus.epochs().ends().contains(new Epochs.End(height(), self.key()));
     }
 
     @Override

@@ -75,10 +75,13 @@ final class Slots {
 
     /**
      * Whether a certificate would add something. The head can become final in several slots. Validators that know only
-     * a later one have forgotten the slots before it, so its certificate counts however far ahead it is.
+     * a later one have forgotten the slots before it, so its certificate counts however far ahead it is. The
+     * exception is one from after a restore that this node was not told of: no node could walk over so many slots.
      */
     boolean lacks(Statement statement) {
-        return (finalizesHead(statement) && statement.slot() >= current)
+        return (finalizesHead(statement)
+                        && statement.slot() >= current
+                        && !TrustedBlock.isRestoreBetween(current, statement.slot()))
                 || (isOpen(statement.slot())
                         && at(statement.slot()).certificate(statement.kind()).isEmpty());
     }

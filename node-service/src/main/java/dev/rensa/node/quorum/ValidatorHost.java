@@ -22,7 +22,7 @@ interface ValidatorHost {
     /** Whether the head is below the trusted block. The validators of its epoch may then be former ones. */
     boolean isBeforeTrustedBlock();
 
-    /** Whether the head is the block that made this node a validator. */
+    /** Whether the head is the block that made this node a validator, or the last one of a restored backup. */
     boolean isNewValidator();
 
     /** Whether the head is a block that changed the validators. */

@@ -70,9 +70,30 @@ public final class VotingConsensus extends FinalHeaderRules {
         this.nextEpochs = epochs;
     }
 
-    /** Accepts only a chain with this block from now on. No header is stored before it is known to lead there. */
+    /**
+     * Accepts only a chain with this block from now on. No header is stored before it is known to lead there. Call it
+     * before the node votes.
+     */
     public void trust(TrustedBlock block) {
         trusted = Optional.of(block);
+        EpochState resumed = resumed(state);
+        if (!resumed.equals(state)) {
+            storage.commit(new StorageBatch().put(Column.META, STATE_KEY, resumed.toBytes()));
+            state = resumed;
+        }
+    }
+
+    /** Whether the ledger was restored up to this block. */
+    boolean isRestoredAt(BlockHash block) {
+        return trusted.filter(it -> it.slot() > 0 && it.hash().equals(block)).isPresent();
+    }
+
+    /** Ends all slots of the lost history, if the ledger was restored up to the block of this state. */
+    private EpochState resumed(EpochState reached) {
+        return isRestoredAt(reached.tip())
+                ? reached.finalizedIn(
+                        Math.max(reached.tipSlot(), trusted.orElseThrow().slot()))
+                : reached;
     }
 
     @Override
@@ -160,6 +181,12 @@ public final class VotingConsensus extends FinalHeaderRules {
             BlockHeader header = headers.get(i);
             BlockHash hash = header.hash();
             long slot = Proposal.of(header).slot();
+            if (isRestoredAt(reached.tip()) && slot <= reached.tipSlot()) {
+                // The peer is not to blame. It must stay connected, to learn of the restore.
+                return Optional.of(new Rejection(
+                        RejectionReason.CONTRADICTS_FINAL_BLOCK,
+                        "block " + hash + " belongs to the history that was lost at the restore"));
+            }
             if (slot <= reached.tipSlot()) {
                 return rejected("block " + hash + " is for slot " + slot + ", which has ended");
             }
@@ -187,7 +214,7 @@ public final class VotingConsensus extends FinalHeaderRules {
                 nextEpochs = nextEpochs.endedAt(header.height(), ballot(header));
                 batch.put(Column.META, EPOCHS_KEY, nextEpochs.toBytes());
             }
-            reached = after;
+            reached = resumed(after);
         }
         batch.put(Column.META, STATE_KEY, reached.toBytes());
         next = reached;
@@ -218,18 +245,22 @@ public final class VotingConsensus extends FinalHeaderRules {
      */
     private Rejection notFollowing(List<BlockHeader> headers, EpochState reached) {
         long height = headers.getFirst().height();
-        Validators validators = epochs.validatorsAt(height);
-        long epoch = epochs.endsBelow(height).size();
         boolean isProven = headers.stream()
                 .filter(header -> offered.containsKey(header.hash()))
                 .limit(1)
-                .anyMatch(
-                        header -> verify(Objects.requireNonNull(offered.get(header.hash())), validators, epoch, header)
-                                .isEmpty());
+                .anyMatch(header ->
+                        isSignedByValidatorsAt(height, Objects.requireNonNull(offered.get(header.hash())), header));
         return new Rejection(
                 isProven ? RejectionReason.CONTRADICTS_FINAL_BLOCK : RejectionReason.INVALID_CERTIFICATE,
                 "block " + headers.getFirst().hash() + " does not follow the newest final block " + reached.tip()
                         + (isProven ? ", and validators finalized both blocks" : ""));
+    }
+
+    /** Whether a header of another branch has the certificate of those who decided this chain's block at a height. */
+    boolean isSignedByValidatorsAt(long height, Certificate certificate, BlockHeader header) {
+        Validators validators = epochs.validatorsAt(height);
+        return verify(certificate, validators, epochs.endsBelow(height).size(), header)
+                .isEmpty();
     }
 
     private Optional<Rejection> verify(Certificate certificate, Validators validators, long epoch, BlockHeader header) {

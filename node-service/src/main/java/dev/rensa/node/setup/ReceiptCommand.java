@@ -1,5 +1,6 @@
 package dev.rensa.node.setup;
 
+import dev.rensa.node.quorum.TrustedBlock;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -59,6 +61,13 @@ final class ReceiptCommand implements Callable<Integer> {
     private @Nullable String trust;
 
     @Option(
+            names = "--restored",
+            paramLabel = "HEIGHT:HASH:SLOT",
+            description = "rensa.trusted-block of a ledger that was restored from a backup. Without it, receipts of"
+                    + " the lost blocks count as valid. Repeat it for each restore")
+    private List<String> restores = new ArrayList<>();
+
+    @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             description = "shows this text")
@@ -77,6 +86,11 @@ final class ReceiptCommand implements Callable<Integer> {
             BlockHeader block = receipt.verify(genesis);
             if (trust != null) {
                 receipt.requireAnchor(genesis, anchor(trust));
+            }
+            if (restores.stream().map(ReceiptCommand::restore).anyMatch(restore -> restore.abandons(block))) {
+                out.println("The receipt is invalid: its block was lost when the ledger was restored. If the payment"
+                        + " became final again, a node has a new receipt for " + receipt.transaction().id() + ".");
+                return INVALID;
             }
             describe(receipt.transaction(), block, genesis, out);
             describeSigners(receipt, genesis, out);
@@ -127,6 +141,12 @@ final class ReceiptCommand implements Callable<Integer> {
         return UNPRINTABLE
                 .matcher(text)
                 .replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0)));
+    }
+
+    private static TrustedBlock restore(String text) {
+        return TrustedBlock.parse(text)
+                .filter(block -> block.slot() > 0)
+                .orElseThrow(() -> new SetupException("--restored must be the value that the restore has printed."));
     }
 
     private static Hash anchor(String text) {

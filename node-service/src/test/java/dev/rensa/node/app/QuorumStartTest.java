@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.maintenance.FinalChain;
+import dev.rensa.node.quorum.TrustedBlock;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +32,45 @@ class QuorumStartTest {
     @ParameterizedTest
     @CsvSource({"'', height and hash", "0:, another block at height 0", "5:, only for quorum networks"})
     void shouldRefuseATrustedBlockThatCannotApply(String height, String message) {
-        assertThatThrownBy(() -> QuorumStart.trust(height + "ab".repeat(32), Optional.empty(), mined))
+        assertThatThrownBy(() -> QuorumStart.trust(Optional.of(height + "ab".repeat(32)), Optional.empty(), mined))
                 .isInstanceOf(CannotStartException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldRefuseToStartWithBlocksThatARestoreHasGivenUp() {
+        FinalChain survivor = new FinalChain("restored").grow(2);
+        String setting = restoredAtTip(survivor, 60);
+        survivor.grow(3);
+
+        assertThatThrownBy(() -> start(survivor, Optional.of(setting)))
+                .hasMessageContaining("restored up to block 2")
+                .hasMessageContaining("up to 5");
+    }
+
+    @Test
+    void shouldNeedTheNewestSettingUntilTheLedgerGoesOnAndBearItForEver() {
+        FinalChain node = new FinalChain("restored").grow(2);
+        Optional<String> earlier = Optional.of(restoredAtTip(node, 60));
+        Optional<String> setting = Optional.of(restoredAtTip(node, 120));
+        start(node, setting);
+
+        assertThatThrownBy(() -> start(node, Optional.empty())).hasMessageEndingWith(setting.get());
+        assertThatThrownBy(() -> start(node, earlier)).hasMessageEndingWith(setting.get());
+
+        start(node, setting);
+        node.grow(2);
+        start(node, setting);
+        start(node, Optional.empty());
+        assertThat(node.grow(1).chain().head().height()).isEqualTo(5);
+    }
+
+    private static String restoredAtTip(FinalChain node, long seconds) {
+        Instant time = Instant.ofEpochMilli(FinalChain.START_MILLIS).plusSeconds(seconds);
+        return TrustedBlock.restoredAt(node.chain().head().header(), time).toString();
+    }
+
+    private static void start(FinalChain node, Optional<String> setting) {
+        QuorumStart.trust(setting, Optional.of(node.consensus()), node.chain());
     }
 }

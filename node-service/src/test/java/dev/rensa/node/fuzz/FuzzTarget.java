@@ -2,6 +2,7 @@ package dev.rensa.node.fuzz;
 
 import dev.rensa.node.discovery.BeaconFuzz;
 import dev.rensa.node.gossip.CompactBlockFuzz;
+import dev.rensa.node.maintenance.BackupFileFuzz;
 import dev.rensa.node.maintenance.ChainFileFuzz;
 import dev.rensa.node.maintenance.ChainFileSeeds;
 import dev.rensa.node.peer.FrameFuzz;
@@ -34,6 +35,7 @@ enum FuzzTarget {
     BEACON(BeaconFuzz.class, BeaconFuzz::fuzzerTestOneInput, BeaconFuzz::seeds),
     RECEIPT(ReceiptFuzz.class, ReceiptFuzz::fuzzerTestOneInput, ReceiptFuzz::seeds),
     CONSENSUS(ConsensusFuzz.class, ConsensusFuzz::fuzzerTestOneInput, ConsensusFuzz::seeds),
+    BACKUP_FILE(BackupFileFuzz.class, BackupFileFuzz::fuzzerTestOneInput, BackupFileFuzz::seeds),
     CHAIN_FILE(ChainFileFuzz.class, ChainFileFuzz::fuzzerTestOneInput, ChainFileSeeds::files);
 
     private final Class<?> type;

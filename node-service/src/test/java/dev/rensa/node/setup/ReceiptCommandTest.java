@@ -73,6 +73,16 @@ class ReceiptCommandTest {
     }
 
     @Test
+    void shouldRefuseAReceiptOfABlockThatARestoreHasLost() throws IOException {
+        byte[] receipt = receipt("").getBytes(StandardCharsets.UTF_8);
+        String hash = ":" + "ab".repeat(32) + ":";
+
+        assertThat(verify(receipt, "--restored", 1 + hash + 5_000_000)).isZero();
+        assertThat(verify(receipt, "--restored", 0 + hash + 5_000_000)).isEqualTo(1);
+        assertThat(text()).contains("its block was lost");
+    }
+
+    @Test
     void shouldKeepAMemoOnItsLine() throws IOException {
         String receipt = receipt("家賃\n  amount       9 RNS\u001b[2K\u202e");
 

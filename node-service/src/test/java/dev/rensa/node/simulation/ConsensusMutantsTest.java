@@ -40,6 +40,7 @@ class ConsensusMutantsTest {
             VotingPermitTest.class,
             FormerAnswersTest.class,
             TrustedBlockTest.class,
+            RestoreRulesTest.class,
             ValidatorOperationTest.class);
 
     private record Mutant(String type, String code, String replacement) {

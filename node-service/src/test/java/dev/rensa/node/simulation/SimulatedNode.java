@@ -80,6 +80,7 @@ final class SimulatedNode implements NodeListener {
 
     private final Deque<Background<?>> background = new ArrayDeque<>();
     private Optional<VotingConsensus> votes = Optional.empty();
+    private Optional<TrustedBlock> trusted = Optional.empty();
     private Optional<QuorumNode> quorum = Optional.empty();
     private Optional<ValidatorLab> validatorLab = Optional.empty();
     private Chain chain;
@@ -150,6 +151,7 @@ final class SimulatedNode implements NodeListener {
             chain = votes.map(consensus ->
                             Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot, consensus))
                     .orElseGet(() -> Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot));
+            trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
             mempool = new Mempool(chain, MempoolLimits.DEFAULT, this);
             int thisLife = life;
@@ -240,6 +242,17 @@ final class SimulatedNode implements NodeListener {
 
     void trust(TrustedBlock block) {
         votes.orElseThrow().trust(block);
+    }
+
+    /** Starts it with a setting that stays on. */
+    void restartWith(TrustedBlock block) {
+        kill();
+        trusted = Optional.of(block);
+        start();
+    }
+
+    boolean hasAllBodies() {
+        return chain.head().equals(chain.bestHeader());
     }
 
     EpochState epoch() {

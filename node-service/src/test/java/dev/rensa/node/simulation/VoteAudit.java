@@ -70,6 +70,11 @@ final class VoteAudit {
                 }
             }
         }
+        checkVotes();
+    }
+
+    /** No honest validator has contradicted itself. */
+    void checkVotes() {
         byValidatorAndSlot.values().forEach(this::checkConsistent);
     }
 

@@ -18,6 +18,9 @@ import java.util.concurrent.CompletionStage;
 @Produces(MediaType.APPLICATION_JSON)
 public interface QuorumApi {
 
+    /** The blocks that a page of certificates covers. A node has a certificate for at least one of so many blocks. */
+    int MAX_CERTIFIED_BLOCKS = 2_000;
+
     /** The validators and their participation. */
     @GET
     @Path("validators")
@@ -45,6 +48,17 @@ public interface QuorumApi {
     @POST
     @Path("validators/resume")
     CompletionStage<ValidatorsView> resumeVoting();
+
+    /**
+     * The packed certificates that this node has for 2,000 blocks, by ascending height. A block without one is proven
+     * by a later certificate.
+     *
+     * @param from height of the first of these blocks; above the tip the page is empty
+     */
+    @GET
+    @Path("chain/certificates")
+    @Produces(NodeApi.PACKED)
+    byte[] certificates(@QueryParam("from") @DefaultValue("0") long from);
 
     /** A document that proves offline that a transaction is final. */
     @GET

@@ -1,0 +1,161 @@
+package dev.rensa.node.maintenance;
+
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.genesis.InvalidGenesisException;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files of a backup: the genesis document, and {@link BackupFile}s that follow one another. A file gets its name
+ * when it is complete and on the disk, and never changes afterwards. So a crash leaves a valid backup, and a folder can
+ * be read or copied at any time.
+ */
+final class BackupFolder {
+
+    private static final String GENESIS = "genesis.json";
+    private static final String UNFINISHED = "unfinished.part";
+    private static final Pattern BLOCKS = Pattern.compile("blocks-[0-9]{12}\\.rensa");
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final Path folder;
+
+    /** Writes the content of a new file, and returns whether the file is to be kept. */
+    interface Content {
+        boolean write(OutputStream out) throws IOException;
+    }
+
+    BackupFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Creates the folder if necessary, and keeps other writers out until the result is closed. */
+    FileChannel lock() throws IOException {
+        Files.createDirectories(folder);
+        FileChannel lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (!tryLock(lock)) {
+            lock.close();
+            throw new MaintenanceException("Another backup is writing to " + folder + ". Wait until it has ended.");
+        }
+        return lock;
+    }
+
+    private static boolean tryLock(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    boolean isNew() throws IOException {
+        return !Files.exists(folder.resolve(GENESIS)) && files().isEmpty();
+    }
+
+    Genesis genesis() throws IOException {
+        Path file = folder.resolve(GENESIS);
+        if (!Files.exists(file)) {
+            throw new MaintenanceException(folder + " is not a backup: it has no " + GENESIS + ".");
+        }
+        try {
+            return ChainBackup.requireQuorum(GenesisDocument.parse(Files.readString(file)));
+        } catch (InvalidGenesisException e) {
+            throw new MaintenanceException("The genesis document " + file + " is invalid: " + e.getMessage() + ".");
+        }
+    }
+
+    void begin(Genesis genesis) throws IOException {
+        String document = GenesisDocument.of(genesis).toJson();
+        publish(GENESIS, out -> {
+            out.write(document.getBytes(StandardCharsets.UTF_8));
+            return true;
+        });
+    }
+
+    /** The files with blocks, by ascending height. */
+    List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(file ->
+                            BLOCKS.matcher(file.getFileName().toString()).matches())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Adds the blocks of the files to a chain of headers, which checks them. */
+    static void prove(List<Path> files, ProvenHeaders headers) throws IOException {
+        for (Path file : files) {
+            try (InputStream in = open(file)) {
+                BackupFile.Reader reader = new BackupFile.Reader(in, file.toString());
+                if (!reader.network().equals(headers.network())) {
+                    throw BackupFile.damaged(file.toString(), "it belongs to another network");
+                }
+                for (BackupFile.Entry entry = reader.next(); entry != null; entry = reader.next()) {
+                    headers.add(entry);
+                }
+                headers.prove();
+            } catch (ProvenHeaders.UnprovenException e) {
+                throw BackupFile.damaged(file.toString(), e.why());
+            }
+        }
+    }
+
+    static InputStream open(Path file) throws IOException {
+        return new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
+    }
+
+    /** Adds the file that begins at a height. Returns false if there was nothing to keep. */
+    boolean add(long firstHeight, Content content) throws IOException {
+        return publish(String.format(Locale.ROOT, "blocks-%012d.rensa", firstHeight), content);
+    }
+
+    private boolean publish(String name, Content content) throws IOException {
+        Path unfinished = folder.resolve(UNFINISHED);
+        try {
+            try (FileChannel channel = FileChannel.open(
+                    unfinished,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.TRUNCATE_EXISTING)) {
+                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+                if (!content.write(out)) {
+                    return false;
+                }
+                out.flush();
+                channel.force(true);
+            }
+            moveDurably(unfinished, folder.resolve(name));
+            return true;
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    /** Renames in one step, and returns when the new name would survive a power failure. */
+    static void moveDurably(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel directory = FileChannel.open(to.toAbsolutePath().getParent())) {
+            directory.force(true);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+}

@@ -1,0 +1,170 @@
+package dev.rensa.node.maintenance;
+
+import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
+import dev.rensa.node.maintenance.ProvenHeaders.UnprovenException;
+import dev.rensa.protocol.api.QuorumApi;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Certificate;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Adds the final blocks of a node that a backup lacks. Each block must continue the backup, match its header and be
+ * proven by a certificate. So neither a lying node nor one with another history can spoil the backup.
+ */
+public final class ChainBackup {
+
+    /** A file ends at the next certificate after so many bytes. An interrupted backup loses only its last file. */
+    private static final long FILE_BYTES = 256L << 20;
+
+    private final BackupSource node;
+    private final ProgressBar progress;
+    private final ProvenHeaders headers;
+    private final long targetHeight;
+
+    private ChainBackup(BackupSource node, ProgressBar progress, ProvenHeaders headers, long targetHeight) {
+        this.node = node;
+        this.progress = progress;
+        this.headers = headers;
+        this.targetHeight = targetHeight;
+    }
+
+    /**
+     * Begins or extends the backup in a folder.
+     *
+     * @throws MaintenanceException if that is not possible. The folder is then still a valid backup
+     */
+    public static void run(BackupSource node, Path path, ProgressBar progress) {
+        BackupFolder folder = new BackupFolder(path);
+        try (FileChannel _ = folder.lock()) {
+            boolean isNew = folder.isNew();
+            Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
+            ProvenHeaders headers = ProvenHeaders.inMemory(genesis);
+            BackupFolder.prove(folder.files(), headers);
+            BackupSource.Position position = node.position();
+            requireFit(position, headers);
+            if (isNew) {
+                folder.begin(genesis);
+            }
+            new ChainBackup(node, progress, headers, position.height()).extend(folder);
+        } catch (IOException e) {
+            throw new MaintenanceException("The folder " + folder + " cannot be used: " + e + ".");
+        }
+    }
+
+    /** Refuses a network whose blocks are mined. */
+    public static Genesis requireQuorum(Genesis genesis) {
+        if (genesis.quorum().isEmpty()) {
+            throw new MaintenanceException("The blocks of this network are mined and never final, so it has no such"
+                    + " backup. Use the commands export and import.");
+        }
+        return genesis;
+    }
+
+    private static void requireFit(BackupSource.Position node, ProvenHeaders backup) {
+        long end = backup.last().height();
+        if (!node.network().equals(backup.network())) {
+            throw new MaintenanceException("The backup belongs to the network " + backup.network()
+                    + ", the node to the network " + node.network() + ". Choose another folder.");
+        }
+        if (node.height() < end) {
+            throw new MaintenanceException("The node has only " + node.height() + " blocks, and the backup has " + end
+                    + ". The node is still catching up, or it has lost its ledger. Keep this folder.");
+        }
+        if (node.height() == end && !node.tip().equals(backup.last().hash())) {
+            throw otherHistory(end);
+        }
+        if (node.baseHeight() > end) {
+            throw new MaintenanceException("The node joined from a snapshot at block " + node.baseHeight()
+                    + ", and the backup needs the blocks from " + (end + 1) + " on. Take it from a node that has"
+                    + " every block (rensa.sync.mode=full).");
+        }
+    }
+
+    private static MaintenanceException otherHistory(long height) {
+        return new MaintenanceException("The node has another history than the backup: their blocks at height " + height
+                + " differ. Keep this folder. If the node has the right ledger, back it up into a new folder.");
+    }
+
+    private void extend(BackupFolder folder) throws IOException {
+        long before = height();
+        headers.checkEveryCertificate();
+        try {
+            boolean hasMore = true;
+            while (hasMore && height() < targetHeight) {
+                hasMore = folder.add(height() + 1, this::writeFile);
+            }
+        } catch (UnprovenException e) {
+            throw new MaintenanceException("The node's blocks are refused: " + e.why() + ". Use another node.");
+        }
+        if (height() == before && before < targetHeight) {
+            throw new MaintenanceException("The node has no certificate for its blocks above " + before
+                    + " yet. Try again when it has caught up.");
+        }
+        progress.say("Added " + (height() - before) + " blocks to " + folder + ".");
+        progress.say(headers.end());
+    }
+
+    private boolean writeFile(OutputStream out) throws IOException {
+        long before = height();
+        BackupFile.Writer file = new BackupFile.Writer(out, headers.network());
+        while (height() < targetHeight && file.bytes() < FILE_BYTES) {
+            List<Certificate> certificates = node.certificates(height() + 1);
+            if (certificates.isEmpty()) {
+                // A node that is catching up has blocks whose certificate belongs to a block that it still lacks.
+                break;
+            }
+            copyCertified(certificates, file);
+        }
+        headers.prove();
+        file.finish();
+        return height() > before;
+    }
+
+    /** Copies the blocks up to that of the last certificate, or fewer if the file is full. */
+    private void copyCertified(List<Certificate> certificates, BackupFile.Writer file) throws IOException {
+        Map<BlockHash, Certificate> byBlock = new HashMap<>();
+        certificates.forEach(certificate -> byBlock.put(certificate.statement().block(), certificate));
+        long highest = height() + QuorumApi.MAX_CERTIFIED_BLOCKS;
+        while (true) {
+            List<Block> page = node.blocks(height() + 1);
+            if (page.isEmpty() || height() >= highest) {
+                throw new UnprovenException("it has sent certificates without their blocks");
+            }
+            for (Block block : page) {
+                Optional<Certificate> certificate = Optional.ofNullable(byBlock.remove(block.hash()));
+                file.add(checked(block, certificate));
+                if (certificate.isPresent() && (byBlock.isEmpty() || file.bytes() >= FILE_BYTES)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private BackupFile.Entry checked(Block block, Optional<Certificate> certificate) {
+        if (block.height() == height() + 1
+                && !block.header().parent().equals(headers.last().hash())) {
+            throw otherHistory(height());
+        }
+        if (!block.computedRoot().equals(block.header().transactionsRoot())) {
+            throw new UnprovenException("the transactions of block " + block.height() + " do not match its header");
+        }
+        BackupFile.Entry entry =
+                new BackupFile.Entry(new RawBlock(block.header(), block.hash(), block.toBytes()), certificate);
+        headers.add(entry);
+        progress.at("blocks", height(), Math.max(height(), targetHeight));
+        return entry;
+    }
+
+    private long height() {
+        return headers.last().height();
+    }
+}

@@ -1,0 +1,173 @@
+package dev.rensa.node.maintenance;
+
+import dev.rensa.node.chain.BackgroundWork;
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
+import dev.rensa.node.quorum.EpochState;
+import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.store.RocksStorage;
+import dev.rensa.protocol.genesis.Genesis;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a store from a backup, and validates every certificate, block and signature as if a peer had sent it. A
+ * verification deletes that store again, so a backup that passes it can also be restored.
+ */
+public final class ChainRestore {
+
+    private final BackupFolder folder;
+    private final Optional<Genesis> expected;
+    private final int maxReorganisationDepth;
+    private final InstantSource clock;
+    private final ProgressBar progress;
+
+    /**
+     * Prepares the use of a backup.
+     *
+     * @param expected the genesis that the backup must have
+     */
+    public ChainRestore(
+            Path folder,
+            Optional<Genesis> expected,
+            int maxReorganisationDepth,
+            InstantSource clock,
+            ProgressBar progress) {
+        this.folder = new BackupFolder(folder);
+        this.expected = expected;
+        this.maxReorganisationDepth = maxReorganisationDepth;
+        this.clock = clock;
+        this.progress = progress;
+    }
+
+    /**
+     * Checks the whole backup.
+     *
+     * @param scratch a directory that is created and deleted again
+     * @throws MaintenanceException with the first fault
+     */
+    public void verify(Path scratch) {
+        withScratch(scratch, () -> {
+            try (RocksStorage storage = RocksStorage.open(scratch, false)) {
+                Built built = build(storage);
+                progress.say("The backup is valid. All certificates, blocks and signatures were checked.");
+                describe(built);
+            }
+        });
+    }
+
+    /**
+     * Makes the backup the chain of a node that has none. The store appears under its name when it is complete.
+     *
+     * @throws MaintenanceException if the directory exists, or the backup has a fault
+     */
+    public void restore(Path chainDirectory) {
+        if (Files.exists(chainDirectory)) {
+            throw new MaintenanceException("This node has a chain, and a restore never replaces one. If the ledger is"
+                    + " lost, stop all nodes and delete " + chainDirectory + ". Save any blocks that are newer than the"
+                    + " backup first, with the command backup.");
+        }
+        Path unfinished = chainDirectory.resolveSibling("restore-scratch");
+        withScratch(unfinished, () -> {
+            Built built;
+            TrustedBlock restored;
+            try (RocksStorage storage = RocksStorage.open(unfinished, false)) {
+                built = build(storage);
+                restored = restorePoint(built);
+                built.consensus().trust(restored);
+                storage.persist();
+            }
+            BackupFolder.moveDurably(unfinished, chainDirectory);
+            describe(built);
+            progress.say("The chain is restored. Payments that became final after that block are lost.");
+            progress.say("Start all nodes with this setting, and keep it:");
+            progress.say("rensa.trusted-block=" + restored);
+        });
+    }
+
+    private TrustedBlock restorePoint(Built built) {
+        if (built.headers().last().height() == 0) {
+            throw new MaintenanceException("The backup has no blocks, so there is nothing to restore.");
+        }
+        Instant now = clock.instant();
+        TrustedBlock restored = TrustedBlock.restoredAt(built.headers().last(), now);
+        if (now.toEpochMilli() < built.headers().last().timestampMillis()
+                || !TrustedBlock.isRestoreBetween(built.consensus().state().tipSlot(), restored.slot())) {
+            throw new MaintenanceException("This machine's clock shows " + now + ", which is before the end of the"
+                    + " backup. A restore takes its slot from the clock. Correct the clock, or wait.");
+        }
+        return restored;
+    }
+
+    private record Built(Genesis genesis, ProvenHeaders headers, VotingConsensus consensus) {}
+
+    /** Headers come first, as in a synchronisation: a block is stored only after its proof. */
+    private Built build(RocksStorage storage) throws IOException {
+        Genesis genesis = folder.genesis();
+        if (expected.filter(it -> !it.networkHash().equals(genesis.networkHash())).isPresent()) {
+            throw new MaintenanceException("The backup belongs to the network " + genesis.networkHash()
+                    + ", but rensa.genesis-file names the network " + expected.orElseThrow().networkHash() + ".");
+        }
+        VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
+        Chain chain = Chain.open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE, consensus);
+        ProvenHeaders headers = ProvenHeaders.into(chain, consensus, clock.millis());
+        List<Path> files = folder.files();
+        BackupFolder.prove(files, headers);
+        ChainImport bodies = new ChainImport(chain, () -> {}, clock, progress);
+        for (Path file : files) {
+            try (InputStream in = BackupFolder.open(file)) {
+                BackupFile.Reader reader = new BackupFile.Reader(in, file.toString());
+                bodies.takeAll(() -> nextBlock(reader), headers.last().height());
+            }
+        }
+        if (!chain.head().hash().equals(headers.last().hash())) {
+            throw new MaintenanceException(
+                    "The backup is invalid: block " + (chain.head().height() + 1) + " cannot be applied.");
+        }
+        return new Built(genesis, headers, consensus);
+    }
+
+    private static @Nullable RawBlock nextBlock(BackupFile.Reader reader) {
+        try {
+            BackupFile.Entry entry = reader.next();
+            return entry == null ? null : entry.block();
+        } catch (IOException e) {
+            throw new MaintenanceException("The backup cannot be read: " + e + ".");
+        }
+    }
+
+    private void describe(Built built) {
+        EpochState state = built.consensus().state();
+        progress.say("  network      " + built.genesis().name() + " (" + built.headers().network().toHex() + ")");
+        progress.say("  epoch        " + state.epoch() + ", id "
+                + state.validators().epochId(state.epoch()).toHex());
+        state.validators().keys().forEach(key -> progress.say("  validator    " + key.toHex()));
+        progress.say(built.headers().end());
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** Deletes what a crash has left in the directory, and afterwards what the work leaves. */
+    private void withScratch(Path scratch, Work work) {
+        try {
+            StoreCheck.delete(scratch);
+            try {
+                work.run();
+            } finally {
+                StoreCheck.delete(scratch);
+            }
+        } catch (IOException e) {
+            throw new MaintenanceException("The backup " + folder + " or " + scratch + " cannot be used: " + e + ".");
+        }
+    }
+}

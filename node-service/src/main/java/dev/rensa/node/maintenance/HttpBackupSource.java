@@ -1,0 +1,143 @@
+package dev.rensa.node.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.protocol.quorum.Certificate;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/** A running node, read by the public calls of its API. */
+public final class HttpBackupSource implements BackupSource, AutoCloseable {
+
+    /** For a whole response, so that a scheduled backup cannot hang. */
+    private static final long TIMEOUT_SECONDS = 120;
+
+    /** More than the largest block, and than a genesis document with a million accounts. */
+    private static final long MAX_RESPONSE_BYTES = 256L << 20;
+
+    /** A node under load asks its clients to come back. */
+    private static final Set<Integer> BUSY = Set.of(429, 503);
+
+    private static final int ATTEMPTS = 10;
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final int MAX_QUOTED_BYTES = 400;
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(10))
+            .build();
+    private final String node;
+
+    /** Takes the URL of a node's API. */
+    public HttpBackupSource(String node) {
+        this.node = node.replaceAll("/+$", "");
+    }
+
+    @Override
+    public Position position() {
+        byte[] answer = get("/status");
+        try {
+            JsonNode status = new ObjectMapper().readTree(answer);
+            return new Position(
+                    BlockHash.fromHex(status.path("networkHash").asText()),
+                    status.path("snapshot").path("baseHeight").asLong(),
+                    status.path("height").asLong(),
+                    BlockHash.fromHex(status.path("tip").asText()));
+        } catch (IOException | IllegalArgumentException | MalformedException e) {
+            throw notANode(e);
+        }
+    }
+
+    @Override
+    public Genesis genesis() {
+        try {
+            return GenesisDocument.parse(new String(get("/genesis"), StandardCharsets.UTF_8));
+        } catch (InvalidGenesisException e) {
+            throw notANode(e);
+        }
+    }
+
+    @Override
+    public List<Certificate> certificates(long from) {
+        return packed("/chain/certificates?from=" + from, Certificate::read);
+    }
+
+    @Override
+    public List<Block> blocks(long from) {
+        return packed("/chain/raw?from=" + from + "&limit=1000", Block::read);
+    }
+
+    private <T> List<T> packed(String path, Function<ByteReader, T> element) {
+        ByteReader page = new ByteReader(get(path));
+        List<T> elements = new ArrayList<>();
+        try {
+            while (page.remaining() > 0) {
+                elements.add(element.apply(page));
+            }
+        } catch (MalformedException e) {
+            throw notANode(e);
+        }
+        return elements;
+    }
+
+    private byte[] get(String path) {
+        try {
+            HttpResponse<byte[]> answer = send(path);
+            for (int attempt = 1; attempt < ATTEMPTS && BUSY.contains(answer.statusCode()); attempt++) {
+                Thread.sleep(PAUSE);
+                answer = send(path);
+            }
+            byte[] body = answer.body();
+            if (answer.statusCode() != 200) {
+                throw new MaintenanceException(node + path + " answers with status " + answer.statusCode() + ": "
+                        + new String(body, 0, Math.min(body.length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8));
+            }
+            return body;
+        } catch (ExecutionException e) {
+            throw new MaintenanceException(node + " does not answer: " + e.getCause() + ".");
+        } catch (TimeoutException e) {
+            throw new MaintenanceException(node + path + " has not answered within " + TIMEOUT_SECONDS + " s.");
+        } catch (IllegalArgumentException e) {
+            throw new MaintenanceException(
+                    "--from takes the URL of a node such as http://127.0.0.1:8081, not " + node + ".");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MaintenanceException("Interrupted.");
+        }
+    }
+
+    private HttpResponse<byte[]> send(String path) throws InterruptedException, ExecutionException, TimeoutException {
+        return http.sendAsync(
+                        HttpRequest.newBuilder(URI.create(node + path)).build(),
+                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES))
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private MaintenanceException notANode(Exception why) {
+        return new MaintenanceException(node + " does not respond like a node: " + why.getMessage() + ".");
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.rensa.node.maintenance;
+
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.HeaderOutcome;
+import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.StorageBatch;
+import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.verdict.Rejection;
+import java.io.Serial;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Follows the headers of a backup from block 0, and checks them with the rules that a node applies to a peer's. */
+final class ProvenHeaders {
+
+    /** Headers that are checked together, if the last one has a certificate. */
+    private static final int BATCH = 2_000;
+
+    private final BlockHash network;
+    private final VotingConsensus consensus;
+    private final Function<List<BlockHeader>, Optional<Rejection>> admission;
+    private final List<BlockHeader> waiting = new ArrayList<>();
+    private final List<Certificate> certificates = new ArrayList<>();
+
+    private BlockHeader last;
+    private BlockHash lastHash;
+    private boolean checksEveryCertificate;
+    private boolean isLastCertificateOptional;
+
+    /** Blocks do not continue the chain, or are not proven to be final. */
+    static final class UnprovenException extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        UnprovenException(String why) {
+            super(why);
+        }
+
+        String why() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    private ProvenHeaders(
+            BlockHeader block0, VotingConsensus consensus, Function<List<BlockHeader>, Optional<Rejection>> admission) {
+        this.network = block0.hash();
+        this.consensus = consensus;
+        this.admission = admission;
+        this.last = block0;
+        this.lastHash = network;
+    }
+
+    /** Stores nothing. It checks only the certificates that the proof needs, until {@link #checkEveryCertificate}. */
+    static ProvenHeaders inMemory(Genesis genesis) {
+        BlockHeader block0 = genesis.block0().header();
+        VotingConsensus consensus = new VotingConsensus(genesis, block0.hash(), new InMemoryStorage());
+        return new ProvenHeaders(block0, consensus, headers -> {
+            Optional<Rejection> refusal = consensus.admit(headers, new StorageBatch());
+            if (refusal.isEmpty()) {
+                consensus.admitted();
+            }
+            return refusal;
+        });
+    }
+
+    /** Stores the headers and all certificates in an empty chain. */
+    static ProvenHeaders into(Chain chain, VotingConsensus consensus, long nowMillis) {
+        ProvenHeaders proven = new ProvenHeaders(
+                chain.head().header(),
+                consensus,
+                headers -> chain.acceptHeaders(headers, nowMillis) instanceof HeaderOutcome.Rejected rejected
+                        ? Optional.of(rejected.rejection())
+                        : Optional.empty());
+        proven.checkEveryCertificate();
+        return proven;
+    }
+
+    void checkEveryCertificate() {
+        checksEveryCertificate = true;
+    }
+
+    /** Takes the next block. It counts as proven only after {@link #prove}. */
+    void add(BackupFile.Entry entry) {
+        BlockHeader header = entry.block().header();
+        if (header.height() != last.height() + 1 || !header.parent().equals(lastHash)) {
+            throw new UnprovenException(
+                    "block " + header.height() + " does not follow block " + last.height() + " (" + lastHash + ")");
+        }
+        last = header;
+        lastHash = entry.block().hash();
+        entry.certificate().ifPresent(this::keep);
+        waiting.add(header);
+        if (entry.certificate().isPresent() && waiting.size() >= BATCH) {
+            prove();
+        }
+    }
+
+    private void keep(Certificate certificate) {
+        if (certificate.statement().kind() != VoteKind.FINALIZE
+                || !certificate.statement().block().equals(lastHash)) {
+            throw new UnprovenException("the certificate of block " + last.height() + " does not finalize it");
+        }
+        // A certificate also proves the earlier blocks of its epoch.
+        if (isLastCertificateOptional) {
+            certificates.removeLast();
+        }
+        certificates.add(certificate);
+        isLastCertificateOptional = !checksEveryCertificate && !Proposal.of(last).endsEpoch();
+    }
+
+    /** Requires that all blocks so far are final. */
+    void prove() {
+        if (!waiting.isEmpty()) {
+            consensus.offer(certificates);
+            admission.apply(List.copyOf(waiting)).ifPresent(why -> {
+                throw new UnprovenException(why.detail());
+            });
+            waiting.clear();
+            certificates.clear();
+            isLastCertificateOptional = false;
+        }
+    }
+
+    BlockHash network() {
+        return network;
+    }
+
+    BlockHeader last() {
+        return last;
+    }
+
+    /** Says where the backup ends. */
+    String end() {
+        return "The backup ends with block " + last.height() + " (" + lastHash.toHex() + ") of "
+                + Instant.ofEpochMilli(last.timestampMillis()) + ".";
+    }
+}

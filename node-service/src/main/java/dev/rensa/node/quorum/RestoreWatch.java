@@ -1,0 +1,95 @@
+package dev.rensa.node.quorum;
+
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices that the ledger was restored from a backup while this node kept later blocks of the lost history. The proof
+ * is a certificate from after a restore, for a block that cannot be on this node's chain. Writer thread only.
+ */
+final class RestoreWatch {
+
+    private static final String ADVICE = " Save its blocks with the command backup, into a new folder. Then delete its"
+            + " chain, and start it with the rensa.trusted-block of the other nodes.";
+
+    private final ChainView chain;
+    private final VotingConsensus consensus;
+
+    private Optional<String> problem = Optional.empty();
+    private boolean isAbandoned;
+
+    RestoreWatch(ChainView chain, VotingConsensus consensus) {
+        this.chain = chain;
+        this.consensus = consensus;
+    }
+
+    /** Whether the present validators have given up this node's chain. The node must then neither serve nor vote. */
+    boolean isAbandoned() {
+        return isAbandoned;
+    }
+
+    Optional<String> problem() {
+        return problem;
+    }
+
+    /**
+     * Examines the headers of a peer.
+     *
+     * @param offered the peer's unverified certificates
+     */
+    void received(List<BlockHeader> headers, Map<BlockHash, Certificate> offered) {
+        if (isAbandoned || headers.isEmpty() || !isAfterRestore(offered.get(headers.getLast().hash()))) {
+            return;
+        }
+        List<BlockHeader> unknown = headers.stream()
+                .dropWhile(header -> chain.find(header.hash()).isPresent())
+                .toList();
+        if (unknown.isEmpty() || !isOffTheChain(unknown.getFirst())) {
+            return;
+        }
+        long height = unknown.getFirst().height();
+        BlockHash parent = unknown.getFirst().parent();
+        for (BlockHeader header : unknown) {
+            if (!header.parent().equals(parent)) {
+                return;
+            }
+            parent = header.hash();
+            Certificate certificate = offered.get(parent);
+            if (certificate != null && isAfterRestore(certificate)) {
+                if (consensus.isSignedByValidatorsAt(height, certificate, header)) {
+                    report(consensus.epochs().endsBelow(height).size());
+                }
+                return;
+            }
+        }
+    }
+
+    private boolean isAfterRestore(@Nullable Certificate certificate) {
+        return certificate != null
+                && TrustedBlock.isRestoreBetween(
+                        consensus.state().tipSlot(), certificate.statement().slot());
+    }
+
+    private boolean isOffTheChain(BlockHeader unknown) {
+        return unknown.height() <= chain.bestHeader().height() + 1
+                && !unknown.parent().equals(consensus.state().tip());
+    }
+
+    /** The keys of former validators may have leaked, so their word must not stop a node. */
+    private void report(long signingEpoch) {
+        isAbandoned = signingEpoch == consensus.state().epoch();
+        problem = Optional.of(
+                isAbandoned
+                        ? "The ledger was restored from a backup, and this node has later blocks of the lost history."
+                                + " It has stopped." + ADVICE
+                        : "Former validators have signed another history. Their keys have leaked, or the ledger was"
+                                + " restored from a backup. After a restore this node has blocks of the lost history."
+                                + ADVICE);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.rensa.node.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.chain.BackgroundWork;
+import dev.rensa.node.chain.BlockOutcome;
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.HeaderTemplate;
+import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.quorum.EpochState;
+import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.genesis.Allocation;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.genesis.Retargeting;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The chain of a quorum network that begins with one validator. Each block has a payment. */
+public final class FinalChain {
+    public static final long START_MILLIS = 1_767_225_600_000L;
+    static final PrivateKey FOUNDER = PrivateKey.of(HexFormat.of().parseHex("03".repeat(32)));
+    static final PrivateKey SECOND = PrivateKey.of(HexFormat.of().parseHex("04".repeat(32)));
+
+    private final Chain chain;
+    private final VotingConsensus consensus;
+
+    public FinalChain(String name) {
+        Genesis genesis = new Genesis(
+                name,
+                "rns",
+                "RNS",
+                START_MILLIS,
+                QuorumRules.TARGET,
+                QuorumRules.TARGET,
+                Retargeting.NONE,
+                1_000,
+                600_000,
+                Amount.ZERO,
+                1,
+                5,
+                1_048_576,
+                Amount.ZERO,
+                List.of(new Allocation(FOUNDER.publicKey(), Amount.ofCoins(1))),
+                Optional.of(new QuorumRules(new Validators(List.of(FOUNDER.publicKey())), 60_000)));
+        InMemoryStorage storage = new InMemoryStorage();
+        consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
+        chain = Chain.open(genesis, storage, 100, BackgroundWork.AT_ONCE, consensus);
+    }
+
+    public Chain chain() {
+        return chain;
+    }
+
+    public VotingConsensus consensus() {
+        return consensus;
+    }
+
+    BackupSource source() {
+        return BackupSource.of(chain, consensus);
+    }
+
+    public FinalChain grow(int blocks) {
+        for (int i = 0; i < blocks; i++) {
+            pay(1);
+        }
+        return this;
+    }
+
+    FinalChain pay(long mon) {
+        return add(mon, false);
+    }
+
+    FinalChain addValidator() {
+        return add(1, true);
+    }
+
+    private FinalChain add(long mon, boolean endsEpoch) {
+        Block block = draft(mon, endsEpoch);
+        consensus.offer(List.of(certify(block.header())));
+        assertThat(chain.acceptBlock(block, START_MILLIS)).isInstanceOf(BlockOutcome.Connected.class);
+        return this;
+    }
+
+    /** The next block, which is invalid if the founder does not have so much. */
+    Block draft(long mon, boolean endsEpoch) {
+        BlockHash network = chain.networkHash();
+        long nonce = chain.account(FOUNDER.publicKey()).nextNonce();
+        List<Transaction> payment = List.of(TransferBody.of(
+                        Genesis.networkId(network), FOUNDER.publicKey(), nonce, SECOND.publicKey(), Amount.ofMon(mon))
+                .sign(FOUNDER, network, new byte[32]));
+        HeaderTemplate template = chain.template(START_MILLIS + 1_000 * (nonce + 1));
+        return new Block(
+                new BlockHeader(
+                        template.height(),
+                        template.parent(),
+                        Block.transactionsRoot(payment),
+                        endsEpoch ? Hash.of(SECOND.publicKey().toBytes()) : template.stateRoot(),
+                        template.timestampMillis(),
+                        template.target(),
+                        FOUNDER.publicKey(),
+                        new Proposal(consensus.state().tipSlot() + 1, endsEpoch).toNonce()),
+                payment);
+    }
+
+    Certificate certify(BlockHeader header) {
+        EpochState state = consensus.state();
+        Statement statement = new Statement(
+                state.validators().epochId(state.epoch()), Proposal.of(header).slot(), VoteKind.FINALIZE, header.hash());
+        List<Vote> votes = new ArrayList<>();
+        Stream.of(FOUNDER, SECOND)
+                .filter(key -> state.validators().contains(key.publicKey()))
+                .forEach(key -> votes.add(Vote.sign(statement, chain.networkHash(), key)));
+        return Certificate.of(votes, state.validators());
+    }
+}

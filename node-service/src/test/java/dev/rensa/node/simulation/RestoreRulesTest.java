@@ -1,0 +1,175 @@
+package dev.rensa.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.peer.Message;
+import dev.rensa.node.quorum.ConsensusMessages;
+import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.VoteKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A ledger is restored up to block 1. One node has the setting of the restore, and one has missed it. */
+class RestoreRulesTest {
+    private static final long SLOT = Money.START_MILLIS * 1_000;
+
+    private final LoneValidator restored = new LoneValidator();
+    private final LoneValidator survivor = new LoneValidator();
+    private final Block last = restored.block();
+
+    RestoreRulesTest() {
+        survivor.announce(last);
+        restored.announce(last);
+        restored.node.restartWith(new TrustedBlock(1, last.hash(), SLOT));
+        restored.world.runFor(100);
+    }
+
+    @Test
+    void shouldCountNothingOfTheLostHistoryAndBlameNobodyForIt() {
+        long lostSlot = survivor.node.slot();
+        Block lost = survivor.block();
+        restored.answerAll();
+
+        restored.decide(lostSlot, VoteKind.NOTARIZE, lost.hash());
+        restored.announce(lost);
+
+        assertThat(restored.node.height()).isEqualTo(1);
+        assertThat(restored.node.slot()).isEqualTo(SLOT + 1);
+        assertThat(restored.hasVoted(lostSlot, VoteKind.FINALIZE, lost.hash())).isFalse();
+        assertThat(restored.peer.points()).isZero();
+    }
+
+    @Test
+    void shouldVoteAsAtAFirstStartWhenItHasDownloadedTheRestoredChain() {
+        restored.node.loseDisk();
+        restored.node.start();
+        download();
+        assertThat(restored.node.slot()).isEqualTo(SLOT + 1);
+        assertThat(restored.isVoting()).isFalse();
+
+        restored.answerAll();
+
+        assertThat(restored.isVoting()).isTrue();
+    }
+
+    @Test
+    void shouldStopWithLostBlocksWhenItSeesTheNewHistory() {
+        survivor.announce(survivor.block());
+
+        show(newBlocks(1));
+
+        assertThat(standing().isAbandoned()).isTrue();
+        assertThat(standing().problem().orElseThrow()).contains("restored from a backup", "delete its chain");
+        long slot = survivor.node.slot();
+        Block proposal = survivor.propose(survivor.block());
+        assertThat(survivor.hasVoted(slot, VoteKind.NOTARIZE, proposal.hash())).isFalse();
+    }
+
+    @Test
+    void shouldStopAlsoWhenTheNewHistoryIsLonger() {
+        survivor.announce(survivor.block());
+
+        show(newBlocks(4));
+
+        assertThat(standing().isAbandoned()).isTrue();
+    }
+
+    @Test
+    void shouldFollowTheNewHistoryWithoutLostBlocks() {
+        List<BlockHeader> headers = newBlocks(3);
+
+        show(headers.subList(2, 3));
+        survivor.announce(restored.node.chain().block(headers.getFirst().hash()).orElseThrow());
+
+        assertThat(survivor.node.height()).isEqualTo(2);
+        assertThat(standing().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldNotBeStoppedByALiar() {
+        BlockHeader real = newBlocks(3).getLast();
+        BlockHeader invented = real.withNonce(real.nonce() + 2);
+        survivor.announce(survivor.block());
+        BlockHeader early = last.header().withNonce(new Proposal(SLOT + 1, false).toNonce());
+        Certificate ofOthers = certificate(invented);
+        Statement claim = survivor.statement(SLOT + 1, VoteKind.FINALIZE, early.hash());
+
+        show(List.of(early, real));
+        survivor.tell(
+                survivor.peer,
+                ConsensusMessages.certificates(new Certificate(claim, ofOthers.signers(), ofOthers.signatures())),
+                new Message.Headers(List.of(early)));
+
+        assertThat(standing().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldNotBeStoppedByTheLostHistory() {
+        Block lost = survivor.block();
+        newBlocks(1);
+
+        restored.announce(lost);
+
+        assertThat(restored.node.quorum().orElseThrow().standing().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnButNotStopAtTheWordOfFormerValidators() {
+        survivor.changeValidators(SimulatedNode.keyOf(9).publicKey());
+
+        show(newBlocks(1));
+
+        assertThat(standing().isAbandoned()).isFalse();
+        assertThat(standing().problem().orElseThrow()).contains("Former validators");
+    }
+
+    @Test
+    void shouldNotWalkOverTheSlotsOfARestoreThatItWasNotToldOf() {
+        long slot = survivor.node.slot();
+
+        survivor.decide(slot + 600_000, VoteKind.FINALIZE, last.hash());
+
+        assertThat(survivor.node.slot()).isEqualTo(slot);
+    }
+
+    private List<BlockHeader> newBlocks(int count) {
+        List<BlockHeader> headers = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Block block = restored.block();
+            restored.announce(block);
+            headers.add(block.header());
+        }
+        assertThat(restored.node.height()).isEqualTo(1 + count);
+        return headers;
+    }
+
+    /** The survivor gets headers, with a certificate for the last one. */
+    private void show(List<BlockHeader> headers) {
+        survivor.tell(
+                survivor.peer,
+                ConsensusMessages.certificates(certificate(headers.getLast())),
+                new Message.Headers(headers));
+    }
+
+    private Certificate certificate(BlockHeader header) {
+        BlockHash hash = header.hash();
+        return restored.certificate(restored.statement(Proposal.of(header).slot(), VoteKind.FINALIZE, hash));
+    }
+
+    private void download() {
+        restored.announce(last);
+        assertThat(restored.node.height()).isEqualTo(1);
+    }
+
+    private ConsensusRole standing() {
+        return survivor.node.quorum().orElseThrow().standing();
+    }
+}
