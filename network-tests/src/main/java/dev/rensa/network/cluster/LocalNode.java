@@ -4,6 +4,7 @@ import dev.rensa.client.rest.NodeClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,19 @@ public final class LocalNode implements LocalService {
     /** Starts the process with further options for its JVM. */
     public void start(List<String> jvmOptions) {
         process = ServiceProcess.start(name, log, Packaging.selected().command("node-service", jvmOptions, settings));
+    }
+
+    /** Runs a command of the node's program with this node's settings. Its output is added to a file. */
+    public ServiceProcess command(Path output, String... arguments) {
+        List<String> command = new ArrayList<>(
+                Packaging.selected().command("node-service", List.of("-XX:TieredStopAtLevel=1"), settings));
+        command.addAll(List.of(arguments));
+        return ServiceProcess.start(name + " " + arguments[0], output, command);
+    }
+
+    /** Changes a setting for the next start. */
+    public void set(String setting, String value) {
+        settings.put(setting, value);
     }
 
     @Override

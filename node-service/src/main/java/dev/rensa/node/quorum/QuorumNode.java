@@ -250,6 +250,8 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         }
         switch (message) {
             case Message.Consensus content -> inbox.received(link, peer, content, nowMillis());
+            // A stopped node takes no further block of either history.
+            case Message.AnnounceTip _, Message.CompactBlock _ when restores.isAbandoned() -> {}
             case Message.CompactBlock compact
             when isProposal(peer, compact) -> {
                 // A validator may not know yet that it was removed.
