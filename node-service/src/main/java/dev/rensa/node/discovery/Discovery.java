@@ -6,6 +6,7 @@ import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import io.smallrye.mutiny.Multi;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -219,16 +220,20 @@ public final class Discovery {
         if (places == 0) {
             List<PeerAddress> felt =
                     Stream.concat(further.stream(), feeler(due.open()).stream()).toList();
-            return attempt(felt, MAX_DIALS_IN_FLIGHT, network::feel);
+            return feel(felt);
         }
         // Dial no more nodes at a time than there are free slots, to avoid useless handshakes.
-        return attempt(further, MAX_DIALS_IN_FLIGHT, network::feel)
+        return feel(further)
                 .thenCompose(_ ->
                         attempt(inOrder(due.open(), connected), Math.min(places, MAX_DIALS_IN_FLIGHT), network::dial));
     }
 
+    private CompletionStage<Void> feel(List<PeerAddress> addresses) {
+        return attempt(Multi.createFrom().iterable(addresses), MAX_DIALS_IN_FLIGHT, network::feel);
+    }
+
     /** Lazily, so that dialling ends when the slots are taken. */
-    private Iterable<PeerAddress> inOrder(List<DialOrder.Due> due, Connected connected) {
+    private Multi<PeerAddress> inOrder(List<DialOrder.Due> due, Connected connected) {
         List<PeerAddress> addresses = order.of(due, connected.outbound());
         if (connected.outbound().isEmpty()) {
             List<PeerAddress> anchors =
@@ -236,10 +241,10 @@ public final class Discovery {
             addresses.removeAll(anchors);
             addresses.addAll(0, anchors);
         }
-        return () -> addresses.stream()
-                .limit(MAX_DIALS_PER_RUN)
-                .takeWhile(_ -> network.freePlaces() > 0)
-                .iterator();
+        return Multi.createFrom()
+                .items(addresses.stream().limit(MAX_DIALS_PER_RUN))
+                .select()
+                .first(_ -> network.freePlaces() > 0);
     }
 
     private Optional<PeerAddress> feeler(List<DialOrder.Due> due) {
@@ -251,8 +256,9 @@ public final class Discovery {
     }
 
     private CompletionStage<Void> attempt(
-            Iterable<PeerAddress> addresses, int width, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
-        return ParallelTasks.run(addresses, width, address -> attempt(address, how), this::ended);
+            Multi<PeerAddress> addresses, int width, Function<PeerAddress, CompletionStage<DialOutcome>> how) {
+        return ParallelTasks.run(
+                addresses, width, address -> attempt(address, how).thenAccept(outcome -> ended(address, outcome)));
     }
 
     private CompletionStage<DialOutcome> attempt(

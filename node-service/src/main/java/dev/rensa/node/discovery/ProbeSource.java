@@ -2,6 +2,7 @@ package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.HostResolver;
 import dev.rensa.node.peer.PeerAddress;
+import io.smallrye.mutiny.Multi;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
@@ -57,12 +58,12 @@ public final class ProbeSource implements CandidateSource, AutoCloseable {
     @Override
     public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
         Queue<PeerAddress> open = new ConcurrentLinkedQueue<>();
-        Iterable<PeerAddress> targets = () -> targets(leaveOut);
-        return ParallelTasks.run(targets, MAX_IN_FLIGHT, this::answers, (address, answered) -> {
+        Multi<PeerAddress> targets = Multi.createFrom().iterable(() -> targets(leaveOut));
+        return ParallelTasks.run(targets, MAX_IN_FLIGHT, address -> answers(address).thenAccept(answered -> {
                     if (answered) {
                         open.add(address);
                     }
-                })
+                }))
                 .thenApply(_ -> List.copyOf(open));
     }
 

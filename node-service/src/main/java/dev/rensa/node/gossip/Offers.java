@@ -39,7 +39,7 @@ final class Offers {
         if (byId.put(id, transaction) == null) {
             inOrder.add(id);
             for (int looked = 0; looked < LOOKED_AT && inOrder.size() > KEPT; looked++) {
-                long oldest = inOrder.poll();
+                long oldest = inOrder.removeFirst();
                 if (isWaiting(oldest)) {
                     inOrder.add(oldest);
                 } else {

@@ -61,7 +61,7 @@ final class ReceivedTransactions {
 
     /** Whether the transaction is being checked, waits for a block, was refused permanently or was mined recently. */
     boolean isSettled(long id) {
-        return mined.contains(id) || checking.contains(id) || refused.contains(id) || deferred.contains(id);
+        return mined.contains(id) || checking.containsKey(id) || refused.contains(id) || deferred.contains(id);
     }
 
     void mined(Transaction transaction) {
@@ -75,7 +75,7 @@ final class ReceivedTransactions {
     /** Visits the unchecked transactions until the visitor stops. */
     boolean visit(Predicate<Transaction> wantsMore) {
         boolean[] more = {true};
-        checking.forEach(transaction -> more[0] = more[0] && wantsMore.test(transaction));
+        checking.forEachValue(transaction -> more[0] = more[0] && wantsMore.test(transaction));
         return more[0] && deferred.visit(wantsMore);
     }
 

@@ -16,12 +16,6 @@ final class ShortIdRequests {
     }
 
     void forEach(BiConsumer<NodeKey, long[]> action) {
-        byPeer.forEach((peer, queue) -> {
-            long[] ids = new long[queue.size()];
-            for (int i = 0; i < ids.length; i++) {
-                ids[i] = queue.get(i);
-            }
-            action.accept(peer, ids);
-        });
+        byPeer.forEach((peer, queue) -> action.accept(peer, queue.toArray()));
     }
 }

@@ -134,7 +134,7 @@ final class WantedTransactions {
     void askMore(NodeKey peer, long nowMillis, ShortIdRequests requests) {
         Announcer announcer = announcer(peer);
         while (!announcer.unasked.isEmpty() && announcer.hasRoom(asked)) {
-            Wanted entry = wanted.get(announcer.unasked.poll());
+            Wanted entry = wanted.get(announcer.unasked.removeFirst());
             if (entry != null && entry.askedOf == null) {
                 ask(entry, nowMillis, requests);
             }
@@ -160,7 +160,7 @@ final class WantedTransactions {
     /** Gives up on peers that did not deliver in time, and chooses which peer to ask next. */
     void askAgain(long nowMillis, ShortIdRequests requests) {
         List<Wanted> open = new ArrayList<>();
-        wanted.forEach(entry -> {
+        wanted.forEachValue(entry -> {
             if (entry.askedOf == null || nowMillis >= entry.deadlineMillis) {
                 open.add(entry);
             }
@@ -195,7 +195,7 @@ final class WantedTransactions {
     void disconnected(NodeKey peer) {
         Announcer gone = announcers.remove(peer);
         if (gone != null) {
-            wanted.forEach(entry -> {
+            wanted.forEachValue(entry -> {
                 entry.announcers.remove(gone);
                 if (entry.askedOf == gone) {
                     release(entry);
@@ -218,7 +218,7 @@ final class WantedTransactions {
     }
 
     boolean isEmpty() {
-        return wanted.size() == 0;
+        return wanted.isEmpty();
     }
 
     private Announcer announcer(NodeKey peer) {
