@@ -51,7 +51,7 @@ final class ConditionLog {
     }
 
     /** To be called every few seconds. */
-    void look() {
+    void check() {
         Optional<Condition> now = source.get();
         checksSinceLogged++;
         failedChecks = now.isPresent() ? failedChecks + 1 : 0;

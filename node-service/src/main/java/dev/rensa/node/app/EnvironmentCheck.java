@@ -11,19 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, or no peers. It runs on
- * its own thread, because an unresponsive disk blocks the writer.
+ * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, or no peers. It must not
+ * run on the writer, because an unresponsive disk blocks that thread.
  */
-final class EnvironmentCheck implements AutoCloseable {
-
-    private static final long LOOK_SECONDS = 5;
+final class EnvironmentCheck {
 
     /** Writer tasks normally take milliseconds. The liveness check fails at twice this time. */
     static final long SLOW_MILLIS = 5_000;
@@ -37,17 +32,18 @@ final class EnvironmentCheck implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(EnvironmentCheck.class);
 
     private final List<ConditionLog> logs;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("rensa-surroundings").daemon().factory());
 
     EnvironmentCheck(RunningNode node, Path dataDirectory) {
         this.logs = List.of(
-                log(() -> clock(node.core.clock()), 1, "This node's clock is correct again"),
+                log(() -> clock(node.logic.core.clock()), 1, "This node's clock is correct again"),
                 log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
-                log(() -> node.quorum.flatMap(it -> history(it.standing())), 1, "This node's history is valid again"),
                 log(
-                        () -> peers(node.transport.links().size(), node.search.candidates()),
+                        () -> node.logic.quorum.flatMap(it -> history(it.standing())),
+                        1,
+                        "This node's history is valid again"),
+                log(
+                        () -> peers(node.peers.transport.links().size(), node.peers.search.candidates()),
                         NO_PEERS_CHECKS,
                         "This node has peers again"));
     }
@@ -56,22 +52,9 @@ final class EnvironmentCheck implements AutoCloseable {
         return new ConditionLog(source, graceChecks, over, LOG::warn, LOG::info);
     }
 
-    void begin() {
-        var _ = thread.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
-    }
-
-    private void look() {
-        try {
-            logs.forEach(ConditionLog::look);
-        } catch (RuntimeException e) {
-            // A failure must not cancel the schedule.
-            LOG.error("Could not check the clock, the disk and the peers", e);
-        }
+    /** To be called every few seconds, by one thread at a time. */
+    void run() {
+        logs.forEach(ConditionLog::check);
     }
 
     static Optional<Condition> clock(ClockReport clock) {

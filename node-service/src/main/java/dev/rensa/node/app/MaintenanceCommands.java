@@ -187,7 +187,7 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
         refuseQuorum(genesis);
-        try (RocksStorage storage = RocksStorage.open(RunningNode.chainDirectory(config), false)) {
+        try (RocksStorage storage = RocksStorage.open(ChainStore.directory(config), false)) {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth());
             new ChainImport(chain, storage::persist, InstantSource.system(), progress).run(file);
         }
@@ -224,12 +224,12 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
         new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
-                .restore(RunningNode.chainDirectory(config));
+                .restore(ChainStore.directory(config));
         return DONE;
     }
 
     private static Path existingStore(NodeConfig config) {
-        Path directory = RunningNode.chainDirectory(config);
+        Path directory = ChainStore.directory(config);
         if (!RocksStorage.exists(directory)) {
             throw new CannotStartException(
                     "There is no node data in " + config.dataDir().toAbsolutePath()

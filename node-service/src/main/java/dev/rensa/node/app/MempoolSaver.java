@@ -1,7 +1,6 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.chain.BackgroundWork;
-import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.function.Consumer;
@@ -9,19 +8,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Saves the mempool periodically, so that a crash loses little. The writer only copies the list of transactions, and
- * another thread writes the file. The next interval starts after the write. An unchanged mempool is not written again.
+ * Saves the mempool while the node runs, so that a crash loses little. The writer only copies the list of transactions,
+ * and another thread writes the file. Writer thread only.
  */
 final class MempoolSaver {
-    /** With this interval, a full and changing mempool of the default size causes about 6 MB of writes per second. */
-    static final long PAUSE_MILLIS = 10_000;
 
-    private final Timers timers;
     private final BackgroundWork disk;
     private final LongSupplier changes;
     private final Supplier<List<Transaction>> waiting;
     private final Consumer<List<Transaction>> save;
     private long savedChanges;
+    private boolean saving;
 
     /**
      * Creates an instance.
@@ -31,35 +28,29 @@ final class MempoolSaver {
      * @param save called on the thread of {@code disk}
      */
     MempoolSaver(
-            Timers timers,
             BackgroundWork disk,
             LongSupplier changes,
             Supplier<List<Transaction>> waiting,
             Consumer<List<Transaction>> save) {
-        this.timers = timers;
         this.disk = disk;
         this.changes = changes;
         this.waiting = waiting;
         this.save = save;
     }
 
-    /** Starts saving. Call it once. */
-    void begin() {
-        timers.after(PAUSE_MILLIS, this::look);
-    }
-
-    private void look() {
+    /** Does nothing while the previous write lasts, so a slow disk does not collect copies of the mempool. */
+    void saveIfChanged() {
         long now = changes.getAsLong();
-        if (now == savedChanges) {
-            begin();
+        if (saving || now == savedChanges) {
             return;
         }
         List<Transaction> transactions = waiting.get();
+        saving = true;
         disk.run(() -> {
             save.accept(transactions);
             return () -> {
                 savedChanges = now;
-                begin();
+                saving = false;
             };
         });
     }

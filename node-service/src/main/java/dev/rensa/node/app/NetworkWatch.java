@@ -31,12 +31,12 @@ final class NetworkWatch implements NetworkReport {
 
     @Override
     public SnapshotProgress snapshot() {
-        return node.core.snapshot();
+        return node.logic.core.snapshot();
     }
 
     @Override
     public ClockReport clock() {
-        return node.core.clock();
+        return node.logic.core.clock();
     }
 
     @Override
@@ -46,26 +46,26 @@ final class NetworkWatch implements NetworkReport {
 
     @Override
     public int maxPeers() {
-        return node.transport.maxPeers();
+        return node.peers.transport.maxPeers();
     }
 
     @Override
     public int connected() {
-        return node.transport.links().size();
+        return node.peers.transport.links().size();
     }
 
     @Override
     public List<PeerView> peers() {
-        Map<NodeKey, PeerTip> tips = node.core.peers().stream()
+        Map<NodeKey, PeerTip> tips = node.logic.core.peers().stream()
                 .collect(Collectors.toMap(peer -> peer.link().key(), Function.identity(), (first, second) -> second));
-        return node.transport.peers().stream()
+        return node.peers.transport.peers().stream()
                 .map(peer -> view(peer, tips.get(peer.info().key())))
                 .toList();
     }
 
     @Override
     public List<CandidateView> candidates() {
-        return node.search.candidates().stream().map(this::view).toList();
+        return node.peers.search.candidates().stream().map(this::view).toList();
     }
 
     private static PeerView view(PeerStatus peer, @Nullable PeerTip tip) {
@@ -99,7 +99,7 @@ final class NetworkWatch implements NetworkReport {
 
     /** Reports a cut link without waiting for the next dial. */
     private Optional<Rejection> whyNot(Candidate candidate) {
-        Optional<Rejection> cut = candidate.nodeKey().flatMap(key -> node.lab.flatMap(lab -> lab.judge(key)));
+        Optional<Rejection> cut = candidate.nodeKey().flatMap(key -> node.peers.lab.flatMap(lab -> lab.judge(key)));
         return candidate.state() == Candidate.State.CONNECTED ? Optional.empty() : cut.or(candidate::rejection);
     }
 

@@ -11,13 +11,16 @@ import dev.rensa.node.api.Submissions;
 import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.StartupEvent;
 import io.vertx.core.Vertx;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import java.time.InstantSource;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -35,13 +38,14 @@ class NodeBeans {
             InstantSource clock,
             EventStream stream,
             NodeCounters counters,
-            NodeGauges gauges) {
+            MeterRegistry registry) {
         SettingsCheck.check(ConfigProvider.getConfig());
         this.node = new RunningNode(config, version, vertx, clock, stream, counters);
-        gauges.watch(node);
+        new NodeGauges(registry, node).register(stream);
     }
 
-    void start(@Observes StartupEvent event) {
+    /** Runs before the observers with the default priority, one of which lets {@link NodeJobs} begin. */
+    void start(@Observes @Priority(Interceptor.Priority.APPLICATION) StartupEvent event) {
         node.start();
     }
 
@@ -58,13 +62,13 @@ class NodeBeans {
     @Produces
     @Singleton
     ChainView chain() {
-        return node.chain;
+        return node.store.chain;
     }
 
     @Produces
     @Singleton
     Mempool mempool() {
-        return node.mempool;
+        return node.logic.mempool;
     }
 
     @Produces
@@ -76,19 +80,28 @@ class NodeBeans {
     @Produces
     @Singleton
     Miner miner() {
-        return node.quorum.isPresent() ? new NoMiner(node.miner.status().account()) : node.miner;
+        return node.logic.quorum.isPresent() ? new NoMiner(node.miner.status().account()) : node.miner;
     }
 
     @Produces
     @Singleton
     ValidatorControl validators() {
-        return node.validators();
+        return node.logic
+                .quorum
+                .<ValidatorControl>map(quorum -> new RunningValidatorControl(
+                        node.facts.nodeKey(),
+                        quorum,
+                        node.store.consensus.orElseThrow(),
+                        node.store.chain,
+                        node.peers.transport,
+                        node.writer))
+                .orElseGet(NoValidators::new);
     }
 
     @Produces
     @Singleton
     LabControl lab() {
-        return new LabSwitch(node.lab, node.validatorLab, node.quorum.isPresent(), node.writer);
+        return new LabSwitch(node.peers.lab, node.logic.validatorLab, node.logic.quorum.isPresent(), node.writer);
     }
 
     @Produces
@@ -115,7 +128,7 @@ class NodeBeans {
 
         @Produces
         @Singleton
-        @Startup
+        @Startup(Interceptor.Priority.LIBRARY_BEFORE)
         ApiSettings apiSettings(NodeConfig config) {
             return NodeSettings.api(config);
         }

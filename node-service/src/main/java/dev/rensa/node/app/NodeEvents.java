@@ -54,8 +54,13 @@ final class NodeEvents implements NodeListener {
     }
 
     /** Sets the receiver of addresses from peers. Until then they are dropped. */
-    void tellAddressesTo(BiConsumer<PeerInfo, List<PeerAddress>> newAddressBook) {
+    void whenAddressesLearned(BiConsumer<PeerInfo, List<PeerAddress>> newAddressBook) {
         addressBook = newAddressBook;
+    }
+
+    /** The reporter for the events of quorum consensus. */
+    ValidatorReporter validatorReporter() {
+        return new ValidatorReporter(stream, counters.quorum(), clock);
     }
 
     @Override
@@ -70,41 +75,29 @@ final class NodeEvents implements NodeListener {
 
     @Override
     public void admitted(Transaction transaction, boolean pending) {
-        tell(transaction, pending ? "pending" : "queued", null);
+        tell(transaction, pending ? "pending" : "queued", null, null);
     }
 
     @Override
     public void promoted(Transaction transaction) {
-        tell(transaction, "pending", null);
+        tell(transaction, "pending", null, null);
     }
 
     @Override
     public void returned(Transaction transaction, boolean pending) {
-        tell(transaction, "returned", null);
+        tell(transaction, "returned", null, null);
     }
 
     @Override
     public void evicted(Transaction transaction, RejectionReason reason) {
         counters.evicted(reason);
-        tell(transaction, reason == RejectionReason.EXPIRED ? "expired" : "evicted", reason);
+        tell(transaction, reason == RejectionReason.EXPIRED ? "expired" : "evicted", reason, null);
     }
 
     @Override
     public void replaced(Transaction transaction, Transaction by) {
         counters.evicted(RejectionReason.REPLACED);
-        if (stream.wants(EventType.TRANSACTION)) {
-            long now = clock.millis();
-            stream.publish(
-                    EventType.TRANSACTION,
-                    () -> new NodeEvent.TransactionChanged(
-                            now,
-                            transaction.id().toHex(),
-                            address(transaction.sender()),
-                            "replaced",
-                            RejectionReason.REPLACED.code(),
-                            by.id().toHex(),
-                            null));
-        }
+        tell(transaction, "replaced", RejectionReason.REPLACED, by);
     }
 
     @Override
@@ -211,7 +204,8 @@ final class NodeEvents implements NodeListener {
                         .toList());
     }
 
-    private void tell(Transaction transaction, String state, @Nullable RejectionReason reason) {
+    private void tell(
+            Transaction transaction, String state, @Nullable RejectionReason reason, @Nullable Transaction replacedBy) {
         if (stream.wants(EventType.TRANSACTION)) {
             long now = clock.millis();
             stream.publish(
@@ -222,7 +216,7 @@ final class NodeEvents implements NodeListener {
                             address(transaction.sender()),
                             state,
                             reason == null ? null : reason.code(),
-                            null,
+                            replacedBy == null ? null : replacedBy.id().toHex(),
                             null));
         }
     }

@@ -4,13 +4,19 @@ import dev.rensa.node.api.ApiSettings;
 import dev.rensa.node.api.EventLimits;
 import dev.rensa.node.api.NodeFacts;
 import dev.rensa.node.mempool.MempoolLimits;
+import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.NodeKey;
 import dev.rensa.node.peer.PeerGroup;
 import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerTls;
 import dev.rensa.node.peer.PeerTransportConfig;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -116,5 +122,42 @@ final class NodeSettings {
     private static Path required(String name, Optional<Path> file) {
         return file.orElseThrow(() -> new IllegalArgumentException("rensa.peer.tls." + name
                 + " is missing: TLS between nodes needs a certificate, its key and a trust store"));
+    }
+
+    /** The configured node key, or the one in the data directory, which is created at the first start. */
+    static NodeIdentity identity(NodeConfig config) {
+        Path dataDirectory = config.dataDir();
+        Optional<Path> given = config.keyFile().filter(Files::exists);
+        if (given.isPresent()) {
+            return readKey(given.get());
+        }
+        try {
+            Files.createDirectories(dataDirectory);
+            return NodeIdentity.loadOrCreate(dataDirectory);
+        } catch (IOException e) {
+            throw new CannotStartException(
+                    "The data directory " + dataDirectory + " (rensa.data-dir) cannot be used: " + e);
+        }
+    }
+
+    private static NodeIdentity readKey(Path file) {
+        try {
+            return NodeIdentity.load(file);
+        } catch (IOException e) {
+            throw new CannotStartException(
+                    "The node key " + file + " (rensa.key-file) cannot be used: " + e.getMessage());
+        }
+    }
+
+    static PublicKey minerAccount(NodeConfig config, Genesis genesis, NodeIdentity identity) {
+        try {
+            return config.mining()
+                    .address()
+                    .map(address ->
+                            Address.parse(address, genesis.addressPrefix()).key())
+                    .orElse(identity.nodeKey().key());
+        } catch (InvalidAddressException e) {
+            throw new CannotStartException("The miner's address (rensa.mining.address) is invalid: " + e.getMessage());
+        }
     }
 }

@@ -22,6 +22,8 @@ import io.vertx.core.Vertx;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -32,17 +34,17 @@ import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Runs discovery periodically on its own thread, with the configured sources. */
+/** Runs discovery on its own thread, with the configured sources. {@link NodeJobs} requests the periodic search. */
 final class PeerSearch implements AutoCloseable {
 
     /** A node is forgotten after this many missed beacons. */
     private static final int CALLS_UNTIL_FORGOTTEN = 4;
 
     /**
-     * Searches after the start, while other nodes may be starting too. The first does not wait for dials to outdated
-     * addresses. The second follows their usual timeout of 3 s.
+     * Searches after the start, while other nodes may be starting too. The second does not wait for dials to outdated
+     * addresses. The third follows their usual timeout of 3 s.
      */
-    private static final long[] EARLY_MILLIS = {1_000, 3_500, 8_000, 15_000};
+    private static final long[] EARLY_MILLIS = {0, 1_000, 3_500, 8_000, 15_000};
 
     private static final long[] SOON_MILLIS = {0, 700, 2_000, 5_000};
 
@@ -160,13 +162,17 @@ final class PeerSearch implements AutoCloseable {
         return sources;
     }
 
-    /** Searches immediately, a few more times while other nodes may be starting, and then once per interval. */
+    /** Searches immediately, and a few more times while other nodes may be starting. */
     void begin() {
         active = true;
         for (long millis : EARLY_MILLIS) {
             var _ = schedule.schedule(this::run, millis, TimeUnit.MILLISECONDS);
         }
-        var _ = schedule.scheduleAtFixedRate(this::run, 0, intervalMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins a search unless one is in progress, and completes when that is decided. */
+    CompletionStage<Void> searchNow() {
+        return CompletableFuture.runAsync(this::run, schedule);
     }
 
     /** Searches once. Does nothing before the start, during another search or after shutdown. */
@@ -176,7 +182,6 @@ final class PeerSearch implements AutoCloseable {
                 var _ = discovery.run().thenRunAsync(this::searched, schedule);
             }
         } catch (RuntimeException e) {
-            // A failure must not cancel the schedule.
             LOG.error("Peer discovery failed; the next run is in " + intervalMillis + " ms", e);
         }
     }

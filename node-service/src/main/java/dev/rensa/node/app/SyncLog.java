@@ -1,39 +1,29 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.peer.Timers;
 import dev.rensa.node.sync.SyncProgress;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** Logs progress periodically while the node catches up, and once when it is done. Writer thread only. */
+/** Logs progress periodically while the node catches up, and once when it is done. Not thread-safe. */
 final class SyncLog {
-
-    private static final long PAUSE_MILLIS = 10_000;
 
     /** Catching up by fewer blocks than this is not logged. */
     private static final long FAR_BLOCKS = 100;
 
     private static final Logger LOG = Logger.getLogger(SyncLog.class);
 
-    private final Timers timers;
     private final Supplier<SyncProgress> progress;
     private boolean catchingUp;
     private boolean withheld;
 
-    SyncLog(Timers timers, Supplier<SyncProgress> progress) {
-        this.timers = timers;
+    SyncLog(Supplier<SyncProgress> progress) {
         this.progress = progress;
     }
 
-    void begin() {
-        timers.after(PAUSE_MILLIS, this::look);
-    }
-
-    private void look() {
-        begin();
+    void run() {
         SyncProgress now = progress.get();
-        tellWithheld(now);
+        logWithheld(now);
         if (now.targetHeight() - now.height() > FAR_BLOCKS) {
             catchingUp = true;
             LOG.infof(
@@ -51,7 +41,7 @@ final class SyncLog {
         }
     }
 
-    private void tellWithheld(SyncProgress now) {
+    private void logWithheld(SyncProgress now) {
         if (now.withheld() && !withheld) {
             LOG.warnf(
                     "Headers up to height %d have more work, but no peer delivers their blocks: the node "

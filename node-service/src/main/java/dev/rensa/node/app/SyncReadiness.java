@@ -29,14 +29,14 @@ class SyncReadiness implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         SyncProgress progress = node.progress();
-        ClockReport clock = node.core.clock();
+        ClockReport clock = node.logic.core.clock();
         HealthCheckResponseBuilder answer = HealthCheckResponse.named("chain")
                 .status(node.writer.isRunning() && progress.ready())
-                .withData("height", node.chain.head().height())
+                .withData("height", node.store.chain.head().height())
                 .withData("headerHeight", progress.headerHeight())
                 .withData("targetHeight", progress.targetHeight())
                 .withData("bodiesWithheld", progress.withheld())
-                .withData("firstPeerAwaited", node.search.awaitsFirstPeer());
+                .withData("firstPeerAwaited", node.peers.search.awaitsFirstPeer());
         clock.offsetMillis().ifPresent(offset -> answer.withData("clockOffsetMillis", offset));
         clock.problem().ifPresent(problem -> answer.withData("clock", problem));
         return answer.build();

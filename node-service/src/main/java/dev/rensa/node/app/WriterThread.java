@@ -67,13 +67,16 @@ final class WriterThread implements Executor, Timers {
     private volatile @Nullable Throwable failure;
 
     /**
-     * Starts the thread.
+     * Accepts tasks, and runs none before {@link #start}.
      *
      * @param onFailure called once when the storage fails, or the JVM does; no task runs after that
      */
     WriterThread(Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         this.thread = Thread.ofPlatform().name("rensa-writer").daemon().unstarted(this::run);
+    }
+
+    void start() {
         thread.start();
     }
 

@@ -15,6 +15,14 @@
 ///
 /// **The mempool is saved while the node runs**, at most every 10 s and only after changes. An out-of-memory
 /// kill or a lost machine leaves no time to save it at the end.
+///
+/// **Quarkus' scheduler runs the periodic jobs of the service** (`NodeJobs`). Timeouts and timers of the logic
+/// use `Timers` instead, because the simulation replaces them with a virtual clock. The scheduler counts whole
+/// seconds of the wall clock, so its jobs pause when the clock is set back. The extra searches of a node that has
+/// just started or has no peer use their own thread and are not affected. `Discovery` keeps all searches apart.
+///
+/// **Two listeners are set after construction.** The transport delivers to the logic, and the search needs the
+/// transport. The search therefore subscribes to learned addresses and healed links, before the writer starts.
 @NullMarked
 package dev.rensa.node.app;
 

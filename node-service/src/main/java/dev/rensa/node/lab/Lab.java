@@ -38,9 +38,10 @@ public final class Lab implements PeerEvents {
     private final InstantSource clock;
     private final Timers timers;
     private final LongFunction<RandomGenerator> randomness;
-    private final Runnable whenHealed;
     private final HeldBytes held = new HeldBytes(MAX_HELD_BYTES);
     private final IdentityHashMap<PeerLink, FaultyLink> links = new IdentityHashMap<>();
+
+    private Runnable whenHealed = () -> {};
 
     /** Replaced as a whole by the writer. */
     private volatile Map<NodeKey, StandingFault> faults = Map.of();
@@ -51,19 +52,17 @@ public final class Lab implements PeerEvents {
      * @param node receives the transport's events
      * @param clock wall-clock time
      * @param randomness a generator for a seed
-     * @param whenHealed called when links may have become possible again
      */
-    public Lab(
-            PeerEvents node,
-            InstantSource clock,
-            Timers timers,
-            LongFunction<RandomGenerator> randomness,
-            Runnable whenHealed) {
+    public Lab(PeerEvents node, InstantSource clock, Timers timers, LongFunction<RandomGenerator> randomness) {
         this.node = node;
         this.clock = clock;
         this.timers = timers;
         this.randomness = randomness;
-        this.whenHealed = whenHealed;
+    }
+
+    /** Sets the listener for when links may have become possible again. To be called before the writer starts. */
+    public void whenHealed(Runnable listener) {
+        whenHealed = listener;
     }
 
     /** The active faults, in the order in which they were set. From any thread. */

@@ -76,11 +76,11 @@ class EnvironmentCheckTest {
     void shouldDelayAProblemThatMayBeTemporary() {
         ConditionLog patient = new ConditionLog(() -> trouble, 3, "over", lines::add, lines::add);
         trouble = Optional.of(new Condition("a", "it lasts"));
-        patient.look();
-        patient.look();
+        patient.check();
+        patient.check();
         assertThat(lines).isEmpty();
 
-        patient.look();
+        patient.check();
         assertThat(lines).containsExactly("it lasts");
     }
 
@@ -109,7 +109,7 @@ class EnvironmentCheckTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            log.look();
+            log.check();
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.TestNetwork;
 import dev.rensa.node.mempool.Admission;
-import dev.rensa.node.peer.Timers;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,10 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,13 +27,6 @@ class MempoolFileTest {
 
     @TempDir
     private Path directory;
-
-    private final Deque<Runnable> timers = new ArrayDeque<>();
-    private final Timers clock = (delay, task) -> {
-        assertThat(delay).isEqualTo(MempoolSaver.PAUSE_MILLIS);
-        timers.add(task);
-        return () -> {};
-    };
 
     @Test
     void shouldLoadWhatWasSaved() {
@@ -93,22 +85,32 @@ class MempoolFileTest {
     }
 
     @Test
-    void shouldSaveWhileTheNodeRunsAndOnlyWhatChanged() {
+    void shouldSaveOnlyWhatChangedAndOneCopyAtATime() {
         List<List<Transaction>> saved = new ArrayList<>();
-        List<Transaction> waiting = new ArrayList<>();
+        Queue<Runnable> writes = new ArrayDeque<>();
+        BackgroundWork slowDisk = new BackgroundWork() {
+            @Override
+            public <T> void compute(Supplier<T> work, Consumer<T> whenDone) {
+                writes.add(() -> whenDone.accept(work.get()));
+            }
+        };
         long[] changes = {0};
-        new MempoolSaver(clock, BackgroundWork.AT_ONCE, () -> changes[0], () -> List.copyOf(waiting), saved::add)
-                .begin();
-        timers.remove().run();
-        assertThat(saved).as("nothing has come").isEmpty();
+        MempoolSaver saver = new MempoolSaver(slowDisk, () -> changes[0], () -> WAITING, saved::add);
 
-        waiting.addAll(WAITING);
-        changes[0] += WAITING.size();
-        timers.remove().run();
-        timers.remove().run();
+        saver.saveIfChanged();
+        assertThat(writes).as("nothing has come").isEmpty();
 
+        changes[0]++;
+        saver.saveIfChanged();
+        saver.saveIfChanged();
+        writes.remove().run();
+        saver.saveIfChanged();
         assertThat(saved).containsExactly(WAITING);
-        assertThat(timers).hasSize(1);
+        assertThat(writes).isEmpty();
+
+        changes[0]++;
+        saver.saveIfChanged();
+        assertThat(writes).hasSize(1);
     }
 
     @Test

@@ -34,7 +34,7 @@ class PeerSearchTest {
         try (PeerNode joiner = PeerNode.start(vertx, 1);
                 PeerNode first = PeerNode.start(vertx, 2);
                 PeerNode shared = PeerNode.start(vertx, 3);
-                PeerSearch search = search(joiner)) {
+                PeerSearch search = search(joiner, Map.of())) {
             // No search is scheduled, so only the shared address can cause one.
             search.active = true;
             joiner.transport().dial(first.address()).toCompletableFuture().join();
@@ -46,14 +46,29 @@ class PeerSearchTest {
         }
     }
 
+    @Test
+    void shouldSearchWhenTheJobAsks() {
+        try (PeerNode node = PeerNode.start(vertx, 1);
+                PeerNode other = PeerNode.start(vertx, 2);
+                PeerSearch search = search(
+                        node, Map.of("rensa.discovery.static", other.address().toString()))) {
+            search.active = true;
+
+            search.searchNow().toCompletableFuture().join();
+
+            PeerNode.await("a link to the configured address", () -> isConnected(node, other));
+        }
+    }
+
     private static boolean isConnected(PeerNode node, PeerNode other) {
         return node.transport().links().stream().map(PeerLink::key).anyMatch(other.key()::equals);
     }
 
-    private PeerSearch search(PeerNode node) {
+    private PeerSearch search(PeerNode node, Map<String, String> settings) {
         NodeConfig config = new SmallRyeConfigBuilder()
                 .withMapping(NodeConfig.class)
                 .withSources(new PropertiesConfigSource(Map.of("rensa.discovery.interval", "1h"), "test", 100))
+                .withSources(new PropertiesConfigSource(settings, "settings", 200))
                 .addDiscoveredConverters()
                 .build()
                 .getConfigMapping(NodeConfig.class);

@@ -62,8 +62,8 @@ class RestartTest {
         try {
             assertThat(admission).isEqualTo(new Admission.Pending());
             assertThat(second.facts.nodeKey()).isEqualTo(first.facts.nodeKey());
-            assertThat(second.chain.head().hash()).isEqualTo(mined.getLast().hash());
-            await(() -> second.mempool.contains(waiting.id()));
+            assertThat(second.store.chain.head().hash()).isEqualTo(mined.getLast().hash());
+            await(() -> second.logic.mempool.contains(waiting.id()));
         } finally {
             second.stop();
         }
@@ -75,7 +75,7 @@ class RestartTest {
                 open(Map.of("rensa.mining.mode", "continuous", "rensa.mining.max-hashes-per-second", "1000"));
         node.start();
         try {
-            await(() -> node.chain.head().height() >= 3);
+            await(() -> node.store.chain.head().height() >= 3);
             assertThat(node.miner.status().running()).isTrue();
         } finally {
             node.stop();
@@ -88,9 +88,9 @@ class RestartTest {
         Transaction transfer = TestNetwork.transfer(0, 0, 700, 10);
         node.start();
         try {
-            await(() -> node.chain.head().height() == 1);
+            await(() -> node.store.chain.head().height() == 1);
             node.submissions.submit(transfer).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
-            await(() -> node.chain.position(transfer.id()).isPresent());
+            await(() -> node.store.chain.position(transfer.id()).isPresent());
         } finally {
             node.stop();
         }
@@ -113,7 +113,7 @@ class RestartTest {
             try {
                 await(() -> attempts.get() >= 3);
                 assertThat(node.progress().ready()).isFalse();
-                assertThat(node.chain.head().height())
+                assertThat(node.store.chain.head().height())
                         .as("it mines no chain of its own")
                         .isZero();
                 await(() -> attempts.get() >= 6);

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Every submission completes and stops counting as waiting, whatever happens on the writer. */
@@ -28,6 +29,11 @@ class SubmissionQueueTest {
     private static final Transaction TRANSFER = TestNetwork.transfer(0, 0, 1, 10);
 
     private final WriterThread writer = new WriterThread(failure -> {});
+
+    @BeforeEach
+    void startWriter() {
+        writer.start();
+    }
 
     @AfterEach
     void stopWriter() {

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WriterThreadTest {
@@ -17,6 +18,11 @@ class WriterThreadTest {
     private static final long BOUND_SECONDS = 20;
 
     private final WriterThread writer = new WriterThread(failure -> {});
+
+    @BeforeEach
+    void startWriter() {
+        writer.start();
+    }
 
     @AfterEach
     void stopWriter() {

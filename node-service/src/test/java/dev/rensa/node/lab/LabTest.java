@@ -42,7 +42,11 @@ class LabTest {
     private final Heard node = new Heard();
     private final FakeLink transportLink = new FakeLink(1);
     private final Lab lab =
-            new Lab(node, () -> Instant.ofEpochMilli(nowMillis), this::after, Random::new, () -> healed++);
+            new Lab(node, () -> Instant.ofEpochMilli(nowMillis), this::after, Random::new);
+
+    LabTest() {
+        lab.whenHealed(() -> healed++);
+    }
 
     private record Task(long atMillis, int number, Runnable task) {}
 

@@ -174,7 +174,7 @@ final class SimulatedNode implements NodeListener {
                     this);
             quorum = votes.map(consensus -> takePart(consensus, clock, timers));
             validatorLab = quorum.map(it -> new ValidatorLab(it, votes.orElseThrow(), self(), storage));
-            lab = new Lab(validatorLab.<PeerEvents>map(it -> it).orElse(core), clock, timers, Random::new, () -> {});
+            lab = new Lab(validatorLab.<PeerEvents>map(it -> it).orElse(core), clock, timers, Random::new);
             told.clear();
             for (long height = 0; height <= chain.head().height(); height++) {
                 told.add(chain.canonicalHash(height).orElseThrow());

@@ -1,0 +1,83 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.chain.Chain;
+import dev.rensa.node.core.NodeCore;
+import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.mempool.Mempool;
+import dev.rensa.node.peer.PeerEvents;
+import dev.rensa.node.quorum.QuorumNode;
+import dev.rensa.node.quorum.ValidatorLab;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The parts that the writer thread runs, with the threads that check signatures and serve peers for them. */
+final class NodeLogic implements AutoCloseable {
+
+    final Mempool mempool;
+    final NodeCore core;
+
+    /** Empty on a network that mines. */
+    final Optional<QuorumNode> quorum;
+
+    final Optional<ValidatorLab> validatorLab;
+
+    private final ParallelSignatureChecks checks;
+    private final BackgroundThread serving;
+    private final BackgroundThread servingStates;
+
+    NodeLogic(
+            NodeConfig config,
+            ChainStore store,
+            WriterThread writer,
+            QuorumNode.Self self,
+            AddressBook book,
+            NodeEvents events,
+            InstantSource clock) {
+        Chain chain = store.chain;
+        this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
+        this.serving = new BackgroundThread("rensa-serving", writer);
+        this.servingStates = new BackgroundThread("rensa-serving-states", writer);
+        this.mempool = new Mempool(chain, NodeSettings.mempool(config), events);
+        this.core = new NodeCore(
+                chain,
+                mempool,
+                checks,
+                serving,
+                servingStates,
+                clock,
+                new SecureRandom(),
+                writer,
+                config.sync().mode() == SyncMode.SNAPSHOT,
+                book::isProved,
+                events);
+        this.quorum = store.consensus.map(votes -> new QuorumNode(
+                chain,
+                votes,
+                store.storage,
+                mempool,
+                checks,
+                core,
+                block -> core.mined(block, _ -> {}),
+                self,
+                new QuorumNode.Time(clock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
+                new SecureRandom(),
+                events.validatorReporter()));
+        quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
+        this.validatorLab = quorum.filter(_ -> config.lab().enabled())
+                .map(it -> new ValidatorLab(it, store.consensus.orElseThrow(), self, store.storage));
+    }
+
+    /** The part that receives the events of peers first. */
+    PeerEvents peerEvents() {
+        return validatorLab.<PeerEvents>map(it -> it).or(() -> quorum).orElse(core);
+    }
+
+    @Override
+    public void close() {
+        checks.close();
+        serving.close();
+        servingStates.close();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.rensa.node.app;
+
+import dev.rensa.node.api.NodeFacts;
+import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.discovery.AddressBook;
+import dev.rensa.node.lab.Lab;
+import dev.rensa.node.peer.HostLookups;
+import dev.rensa.node.peer.LinkRule;
+import dev.rensa.node.peer.LocalTip;
+import dev.rensa.node.peer.NodeIdentity;
+import dev.rensa.node.peer.PeerEvents;
+import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.peer.PeerTransportConfig;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jboss.logging.Logger;
+
+/** The connections to other nodes, and the search for more. */
+final class PeerNetwork implements AutoCloseable {
+
+    private static final long START_SECONDS = 10;
+
+    private static final Logger LOG = Logger.getLogger(PeerNetwork.class);
+
+    final Optional<Lab> lab;
+    final PeerTransport transport;
+    final PeerSearch search;
+
+    PeerNetwork(
+            NodeConfig config,
+            NodeIdentity identity,
+            NodeFacts facts,
+            ChainView chain,
+            PeerEvents logic,
+            WriterThread writer,
+            AddressBook book,
+            Vertx vertx,
+            InstantSource clock) {
+        this.lab = config.lab().enabled()
+                ? Optional.of(new Lab(logic, clock, writer, SplittableRandom::new))
+                : Optional.empty();
+        PeerTransportConfig settings = NodeSettings.transport(
+                config, chain.networkHash(), chain.genesis().maxBlockBytes(), facts);
+        HostLookups names = new HostLookups();
+        this.transport = new PeerTransport(
+                vertx,
+                settings,
+                identity,
+                () -> localTip(chain.head()),
+                clock,
+                names,
+                lab.<LinkRule>map(it -> it::judge).orElse(LinkRule.ALLOW_ALL),
+                lab.<PeerEvents>map(it -> it).orElse(logic),
+                writer);
+        this.search =
+                new PeerSearch(config, transport, book, settings.network(), clock, new SecureRandom(), vertx, names);
+        lab.ifPresent(it -> it.whenHealed(search::soon));
+    }
+
+    /**
+     * Listens for peers and begins to search.
+     *
+     * @throws CannotStartException if the port cannot be used
+     */
+    void start() {
+        if (lab.isPresent()) {
+            LOG.warn("The lab is on (rensa.lab.enabled): anyone with the admin key can cut this node's "
+                    + "links, add delay or loss to them, and make its validator lie. Use it on test networks "
+                    + "only.");
+        }
+        listen();
+        search.begin();
+    }
+
+    @Override
+    public void close() {
+        search.close();
+        transport.close();
+    }
+
+    private void listen() {
+        try {
+            transport.start().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new CannotStartException("The node cannot listen for peers (rensa.peer.host, rensa.peer.port): "
+                    + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        } catch (TimeoutException e) {
+            throw new CannotStartException("The node did not start listening for peers within " + START_SECONDS + " s");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static LocalTip localTip(ChainHead head) {
+        return new LocalTip(head.height(), head.hash(), head.work());
+    }
+}
