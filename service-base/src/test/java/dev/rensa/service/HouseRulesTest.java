@@ -4,30 +4,22 @@ import dev.rensa.fixture.PackageRules;
 import java.util.Map;
 import java.util.Set;
 
-/** The packages of the base do not depend on each other. */
+/** Which packages of the base may use which. */
 class HouseRulesTest extends PackageRules {
 
     HouseRulesTest() {
         super(
                 "dev.rensa.service",
-                Map.of(
-                        "http",
-                        Set.of(),
-                        "origin",
-                        Set.of(),
-                        "description",
-                        Set.of(),
-                        "database",
-                        Set.of(),
-                        "node",
-                        Set.of(),
-                        "limit",
-                        Set.of(),
-                        "nativeimage",
-                        Set.of(),
-                        "secret",
-                        Set.of(),
-                        "loop",
-                        Set.of()));
+                Map.ofEntries(
+                        Map.entry("request", Set.of("http", "description")),
+                        Map.entry("http", Set.of()),
+                        Map.entry("origin", Set.of()),
+                        Map.entry("description", Set.of()),
+                        Map.entry("database", Set.of()),
+                        Map.entry("node", Set.of()),
+                        Map.entry("limit", Set.of()),
+                        Map.entry("nativeimage", Set.of()),
+                        Map.entry("secret", Set.of()),
+                        Map.entry("loop", Set.of())));
     }
 }

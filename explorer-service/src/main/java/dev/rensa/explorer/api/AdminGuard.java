@@ -1,11 +1,14 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.protocol.api.Administrative;
 import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.origin.AdminKey;
 import dev.rensa.service.origin.RequestOrigin;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.container.ResourceInfo;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +24,12 @@ class AdminGuard {
         this.settings = settings;
     }
 
-    /** Throws a problem if the caller is not authorised. */
-    void check(HttpServerRequest request) {
-        check(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+    /** Runs before the body is read, so that a caller without permission learns nothing about it. */
+    @ServerRequestFilter
+    void check(ResourceInfo resource, HttpServerRequest request) {
+        if (resource.getResourceMethod().isAnnotationPresent(Administrative.class)) {
+            check(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+        }
     }
 
     void check(RequestOrigin origin, @Nullable String key) {

@@ -1,6 +1,9 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.ChainParameters.HexHash;
 import dev.rensa.protocol.api.TransactionProofView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -31,8 +34,8 @@ public class BytesResource {
     @Path("block/{hash}/header")
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
-    public Response header(@PathParam("hash") String hash, @Context Request request) {
-        return Cached.forEver(request, block(hash) + "-header", () -> bytes.header(hash));
+    public Response getBlockHeader(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
+        return Cached.forEver(request, hash.toHex() + "-header", () -> bytes.header(hash));
     }
 
     /** A block's canonical bytes. */
@@ -46,8 +49,8 @@ public class BytesResource {
                             mediaType = MediaType.APPLICATION_OCTET_STREAM,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Produces(MediaType.APPLICATION_OCTET_STREAM)
-    public Response raw(@PathParam("hash") String hash, @Context Request request) {
-        return Cached.forEver(request, block(hash), () -> bytes.block(hash).toBytes());
+    public Response getBlockBytes(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
+        return Cached.forEver(request, hash.toHex(), () -> bytes.block(hash).toBytes());
     }
 
     /** The ids of all transactions of a block, in their order. */
@@ -55,15 +58,15 @@ public class BytesResource {
     @Path("block/{hash}/txids")
     @APIResponseSchema(String[].class)
     @Produces(MediaType.APPLICATION_JSON)
-    public Response transactionIds(@PathParam("hash") String hash, @Context Request request) {
-        return Cached.forEver(request, block(hash) + "-txids", () -> bytes.transactionIds(hash));
+    public Response listBlockTransactionIds(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
+        return Cached.forEver(request, hash.toHex() + "-txids", () -> bytes.transactionIds(hash));
     }
 
     /** Whether a block is on the canonical chain, and what follows it. */
     @GET
     @Path("block/{hash}/status")
     @Produces(MediaType.APPLICATION_JSON)
-    public BlockStatusInfo status(@PathParam("hash") String hash) {
+    public BlockStatusInfo getBlockStatus(@PathParam("hash") @HexHash BlockHash hash) {
         return bytes.status(hash);
     }
 
@@ -78,8 +81,8 @@ public class BytesResource {
                             mediaType = MediaType.APPLICATION_OCTET_STREAM,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Produces(MediaType.APPLICATION_OCTET_STREAM)
-    public Response transaction(@PathParam("id") String id, @Context Request request) {
-        return Cached.forEver(request, name(id), () -> bytes.transaction(id));
+    public Response getTransactionBytes(@PathParam("id") @HexHash TransactionId id, @Context Request request) {
+        return Cached.forEver(request, id.toHex(), () -> bytes.transaction(id));
     }
 
     /** The same in hexadecimal, as plain text. */
@@ -87,24 +90,15 @@ public class BytesResource {
     @Path("tx/{id}/hex")
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
-    public Response transactionHex(@PathParam("id") String id, @Context Request request) {
-        return Cached.forEver(request, name(id) + "-hex", () -> HexFormat.of().formatHex(bytes.transaction(id)));
+    public Response getTransactionHex(@PathParam("id") @HexHash TransactionId id, @Context Request request) {
+        return Cached.forEver(request, id.toHex() + "-hex", () -> HexFormat.of().formatHex(bytes.transaction(id)));
     }
 
     /** Proof (RFC 6962) that a block of the canonical chain holds a transaction. */
     @GET
     @Path("tx/{id}/merkle-proof")
     @Produces(MediaType.APPLICATION_JSON)
-    public TransactionProofView proof(@PathParam("id") String id) {
+    public TransactionProofView getTransactionProof(@PathParam("id") @HexHash TransactionId id) {
         return bytes.proof(id);
-    }
-
-    /** Checked before it is written into a header of the answer. */
-    private static String block(String hash) {
-        return Inputs.blockHash(hash).toHex();
-    }
-
-    private static String name(String id) {
-        return Inputs.transactionId(id).toHex();
     }
 }

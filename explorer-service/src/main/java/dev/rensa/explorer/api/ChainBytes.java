@@ -30,34 +30,32 @@ class ChainBytes {
     }
 
     /** A whole block: from the index, or from a node if it is on another branch. */
-    Block block(String hashText) {
-        BlockHash hash = Inputs.blockHash(hashText);
+    Block block(BlockHash hash) {
         return queries.block(hash)
                 .map(this::whole)
                 .or(() -> nodes.block(hash))
                 .orElseThrow(() -> new ProblemException(
-                        ExplorerProblem.UNKNOWN_BLOCK, "Neither the index nor a node that was asked has a block " + hash + "."));
+                        ExplorerProblem.UNKNOWN_BLOCK,
+                        "Neither the index nor a node that was asked has a block " + hash + "."));
     }
 
     /** The header's 160 bytes in hexadecimal. */
-    String header(String hashText) {
-        BlockHash hash = Inputs.blockHash(hashText);
+    String header(BlockHash hash) {
         return HexFormat.of()
                 .formatHex(queries.block(hash)
                         .map(IndexedBlock::header)
-                        .orElseGet(() -> block(hashText).header())
+                        .orElseGet(() -> block(hash).header())
                         .toBytes());
     }
 
-    List<String> transactionIds(String hashText) {
-        return block(hashText).transactions().stream()
+    List<String> transactionIds(BlockHash hash) {
+        return block(hash).transactions().stream()
                 .map(transaction -> transaction.id().toHex())
                 .toList();
     }
 
     /** Whether a block is on the canonical chain, and which block follows it there. */
-    BlockStatusInfo status(String hashText) {
-        BlockHash hash = Inputs.blockHash(hashText);
+    BlockStatusInfo status(BlockHash hash) {
         return queries.block(hash)
                 .map(indexed -> new BlockStatusInfo(
                         true,
@@ -65,18 +63,18 @@ class ChainBytes {
                         queries.blockAt(indexed.height() + 1)
                                 .map(next -> next.hash().toHex())
                                 .orElse(null)))
-                .orElseGet(() -> new BlockStatusInfo(false, block(hashText).height(), null));
+                .orElseGet(() -> new BlockStatusInfo(false, block(hash).height(), null));
     }
 
     /** A mined transaction's bytes. */
-    byte[] transaction(String idText) {
-        return mined(idText).transaction().toBytes();
+    byte[] transaction(TransactionId id) {
+        return mined(id).transaction().toBytes();
     }
 
     /** Proof that a block holds a transaction, checkable with the block's header alone. */
-    TransactionProofView proof(String idText) {
-        IndexedTransaction mined = mined(idText);
-        Block block = block(mined.block().toHex());
+    TransactionProofView proof(TransactionId id) {
+        IndexedTransaction mined = mined(id);
+        Block block = block(mined.block());
         List<TransactionId> ids =
                 block.transactions().stream().map(Transaction::id).toList();
         MerkleProof proof = MerkleTree.prove(ids, mined.position());
@@ -98,8 +96,7 @@ class ChainBytes {
                         .toList());
     }
 
-    private IndexedTransaction mined(String idText) {
-        TransactionId id = Inputs.transactionId(idText);
+    private IndexedTransaction mined(TransactionId id) {
         Optional<IndexedTransaction> found = queries.transaction(id);
         return found.orElseThrow(() -> new ProblemException(
                 ExplorerProblem.NOT_MINED,

@@ -69,7 +69,8 @@ public class ChainReader {
     void requireQuorum() {
         if (cursor().genesis().quorum().isEmpty()) {
             throw new ProblemException(
-                    ExplorerProblem.NO_VALIDATORS, "This network has no validators: its blocks are mined, and none is ever final.");
+                    ExplorerProblem.NO_VALIDATORS,
+                    "This network has no validators: its blocks are mined, and none is ever final.");
         }
     }
 
@@ -80,8 +81,8 @@ public class ChainReader {
     }
 
     /** Blocks from a height downwards. */
-    public List<BlockInfo> blocksFrom(String startHeight) {
-        return page(startHeight, BLOCKS_PAGE);
+    public List<BlockInfo> blocksFrom(long start) {
+        return page(start, BLOCKS_PAGE);
     }
 
     /** The newest blocks, in a longer page. */
@@ -91,8 +92,8 @@ public class ChainReader {
     }
 
     /** Blocks from a height downwards, in a longer page. */
-    public List<BlockInfo> blocksPage(String startHeight) {
-        return page(startHeight, PAGE_BLOCKS);
+    public List<BlockInfo> blocksPage(long start) {
+        return page(start, PAGE_BLOCKS);
     }
 
     /** Maximum number of bytes of transactions that a block of this network holds. */
@@ -100,8 +101,7 @@ public class ChainReader {
         return cursor().genesis().maxBlockBytes();
     }
 
-    private List<BlockInfo> page(String startHeight, int limit) {
-        long start = Inputs.height(startHeight);
+    private List<BlockInfo> page(long start, int limit) {
         IndexCursor cursor = cursor();
         requireIndexed(start, cursor);
         return page(cursor, start, limit);
@@ -112,21 +112,14 @@ public class ChainReader {
         return queries.blocksDown(start, limit).stream().map(views::block).toList();
     }
 
-    /** The canonical block's hash at a height. */
-    public String hashAt(String heightText) {
-        return blockAt(heightText).hash();
-    }
-
     /** The canonical block at a height. */
-    public BlockInfo blockAt(String heightText) {
-        long height = Inputs.height(heightText);
+    public BlockInfo blockAt(long height) {
         IndexCursor cursor = cursor();
         return queries.blockAt(height).map(new Views(cursor)::block).orElseThrow(() -> aboveTip(height, cursor));
     }
 
     /** A block on the canonical chain, or a recent one on any branch. */
-    public BlockInfo block(String hashText) {
-        BlockHash hash = Inputs.blockHash(hashText);
+    public BlockInfo block(BlockHash hash) {
         Views views = new Views(cursor());
         return queries.block(hash)
                 .map(views::block)
@@ -135,9 +128,7 @@ public class ChainReader {
     }
 
     /** A page of a block's transactions in their order, from a position on. */
-    public List<TransactionInfo> transactionsIn(String hashText, String startText) {
-        BlockHash hash = Inputs.blockHash(hashText);
-        int start = Inputs.position(startText);
+    public List<TransactionInfo> transactionsIn(BlockHash hash, int start) {
         Views views = new Views(cursor());
         Optional<IndexedBlock> indexed = queries.block(hash);
         if (indexed.isPresent()) {
@@ -166,8 +157,7 @@ public class ChainReader {
     }
 
     /** A transaction on the canonical chain, or in a node's mempool. */
-    public TransactionInfo transaction(String idText) {
-        TransactionId id = Inputs.transactionId(idText);
+    public TransactionInfo transaction(TransactionId id) {
         Views views = new Views(cursor());
         return queries.transaction(id)
                 .map(views::transaction)
@@ -187,10 +177,10 @@ public class ChainReader {
      *
      * @param lastSeen id of the last one of the previous page, absent for the first page
      */
-    public List<TransactionInfo> transactionsOf(String address, @Nullable String lastSeen) {
+    public List<TransactionInfo> transactionsOf(String address, @Nullable TransactionId lastSeen) {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        IndexedTransaction after = lastSeen == null ? null : lastOf(key, Inputs.transactionId(lastSeen));
+        IndexedTransaction after = lastSeen == null ? null : lastOf(key, lastSeen);
         Views views = new Views(cursor);
         return queries.transactionsOf(key, after, TRANSACTIONS_PAGE).stream()
                 .map(views::transaction)
@@ -229,7 +219,8 @@ public class ChainReader {
     private Block strayBlock(BlockHash hash) {
         return nodes.block(hash)
                 .orElseThrow(() -> new ProblemException(
-                        ExplorerProblem.NO_NODE_ANSWERS, "No reachable node provides block " + hash + " at the moment."));
+                        ExplorerProblem.NO_NODE_ANSWERS,
+                        "No reachable node provides block " + hash + " at the moment."));
     }
 
     private static void requireWithin(int start, int count) {

@@ -1,7 +1,15 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.ChainParameters.Height;
+import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.explorer.api.ChainParameters.Position;
 import dev.rensa.explorer.index.IndexCursor;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -15,9 +23,7 @@ import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 @Path("/api")
 @Produces(MediaType.APPLICATION_JSON)
 public class ChainResource {
-
-    private static final int MAX_POINTS = 1_000;
 
     private final ChainReader chain;
     private final AccountReader accounts;
@@ -41,14 +45,14 @@ public class ChainResource {
     /** The 10 newest blocks, newest first. */
     @GET
     @Path("blocks")
-    public List<BlockInfo> blocks() {
+    public List<BlockInfo> listBlocks() {
         return chain.blocks();
     }
 
     /** Ten blocks from a height downwards. */
     @GET
     @Path("blocks/{startHeight}")
-    public List<BlockInfo> blocks(@PathParam("startHeight") String startHeight) {
+    public List<BlockInfo> listBlocksFrom(@PathParam("startHeight") @Height long startHeight) {
         return chain.blocksFrom(startHeight);
     }
 
@@ -56,7 +60,7 @@ public class ChainResource {
     @GET
     @Path("blocks/tip/height")
     @Produces(MediaType.TEXT_PLAIN)
-    public String tipHeight() {
+    public String getTipHeight() {
         return Long.toString(chain.tipHeight());
     }
 
@@ -64,7 +68,7 @@ public class ChainResource {
     @GET
     @Path("blocks/tip/hash")
     @Produces(MediaType.TEXT_PLAIN)
-    public String tipHash() {
+    public String getTipHash() {
         return chain.tipHash();
     }
 
@@ -72,15 +76,15 @@ public class ChainResource {
     @GET
     @Path("block-height/{height}")
     @Produces(MediaType.TEXT_PLAIN)
-    public String hashAt(@PathParam("height") String height) {
-        return chain.hashAt(height);
+    public String getBlockHash(@PathParam("height") @Height long height) {
+        return chain.blockAt(height).hash();
     }
 
     /** A canonical block, or a recent one on any branch. */
     @GET
     @Path("block/{hash}")
     @APIResponseSchema(BlockInfo.class)
-    public Response block(@PathParam("hash") String hash, @Context Request request) {
+    public Response getBlock(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
         return Cached.whileTip(request, chain.tipHash(), () -> chain.block(hash));
     }
 
@@ -88,51 +92,56 @@ public class ChainResource {
     @GET
     @Path("block/{hash}/txs")
     @APIResponseSchema(TransactionInfo[].class)
-    public Response transactionsIn(@PathParam("hash") String hash, @Context Request request) {
-        return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, "0"));
+    public Response listBlockTransactions(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
+        return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, 0));
     }
 
     /** 25 transactions of a block from a position on. */
     @GET
     @Path("block/{hash}/txs/{start}")
     @APIResponseSchema(TransactionInfo[].class)
-    public Response transactionsIn(
-            @PathParam("hash") String hash, @PathParam("start") String start, @Context Request request) {
+    public Response listBlockTransactionsFrom(
+            @PathParam("hash") @HexHash BlockHash hash,
+            @PathParam("start") @Position int start,
+            @Context Request request) {
         return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, start));
     }
 
     /** A transaction, mined or waiting. */
     @GET
     @Path("tx/{id}")
-    public TransactionInfo transaction(@PathParam("id") String id) {
+    public TransactionInfo getTransaction(@PathParam("id") @HexHash TransactionId id) {
         return chain.transaction(id);
     }
 
     /** The status of a transaction. */
     @GET
     @Path("tx/{id}/status")
-    public TransactionInfo.TransactionStatus status(@PathParam("id") String id) {
+    public TransactionInfo.TransactionStatus getTransactionStatus(@PathParam("id") @HexHash TransactionId id) {
         return chain.transaction(id).status();
     }
 
     /** An account. */
     @GET
     @Path("address/{address}")
-    public AccountInfo account(@PathParam("address") String address) {
+    public AccountInfo getAccount(@PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return chain.account(address);
     }
 
     /** The 25 newest mined transactions of an account, newest first. */
     @GET
     @Path("address/{address}/txs")
-    public List<TransactionInfo> transactionsOf(@PathParam("address") String address) {
+    public List<TransactionInfo> listTransactions(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return chain.transactionsOf(address, null);
     }
 
     /** The next 25, after the last one of the previous page. */
     @GET
     @Path("address/{address}/txs/chain/{last}")
-    public List<TransactionInfo> transactionsOf(@PathParam("address") String address, @PathParam("last") String last) {
+    public List<TransactionInfo> listOlderTransactions(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
+            @PathParam("last") @HexHash TransactionId last) {
         return chain.transactionsOf(address, last);
     }
 
@@ -143,32 +152,19 @@ public class ChainResource {
      */
     @GET
     @Path("address/{address}/history")
-    public AccountHistoryInfo history(
-            @PathParam("address") String address, @QueryParam("after") @Nullable String after) {
+    public AccountHistoryInfo getHistory(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
+            @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after) {
         return accounts.history(address, after);
     }
 
-    /**
-     * The balance history of an account, over its 5,000 newest transactions and rewards.
-     *
-     * @param points most points of the series, 2 to 1,000
-     */
+    /** The balance history of an account, over its 5,000 newest transactions and rewards. */
     @GET
     @Path("address/{address}/balances")
-    public BalancesInfo balances(
-            @PathParam("address") String address,
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "2",
-                                            maximum = "1000",
-                                            defaultValue = "200"))
-                    @QueryParam("points")
-                    @DefaultValue("200")
-                    String points) {
-        return accounts.balances(address, Inputs.whole("points", points, 2, MAX_POINTS));
+    public BalancesInfo getBalances(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
+            @QueryParam("points") @DefaultValue("200") @Min(2) @Max(1_000) int points) {
+        return accounts.balances(address, points);
     }
 
     /** An account's whole history as a table, newest first, rewards included; at most 1,000,000 rows. */
@@ -176,7 +172,7 @@ public class ChainResource {
     @Path("address/{address}/txs.csv")
     @APIResponseSchema(String.class)
     @Produces("text/csv; charset=utf-8")
-    public Response table(@PathParam("address") String address) {
+    public Response exportTransactions(@PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         IndexCursor cursor = chain.cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         StreamingOutput rows = out -> table.write(cursor, key, out);

@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
 
     /** Names of events. */
-    static final Set<String> TYPES =
-            Set.of("block", "head", "tip", "reorganisation", "agreement", "node", "arrival", "transaction");
+    private static final String TYPE = "(agreement|arrival|block|head|node|reorganisation|tip|transaction)";
 
     private final LiveEvents live;
 
@@ -70,9 +69,9 @@ public class EventsResource {
                                             })))
     @ResponseHeader(name = "X-Accel-Buffering", value = "no")
     @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = "no-store")
-    public Multi<OutboundSseEvent> events(
+    public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
-            @QueryParam("types") @Nullable String types,
+            @QueryParam("types") @Schema(pattern = "^" + TYPE + "(," + TYPE + ")*$") @Nullable String types,
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         return live.listen(parse(types), lastId).map(event -> write(sse, event));
     }
@@ -83,7 +82,7 @@ public class EventsResource {
         }
         Set<String> wanted =
                 Arrays.stream(types.split(",", -1)).map(String::strip).collect(Collectors.toSet());
-        if (!TYPES.containsAll(wanted)) {
+        if (!wanted.stream().allMatch(name -> name.matches(TYPE))) {
             throw new ProblemException(
                     ExplorerProblem.INVALID_TYPES,
                     "types must contain only these event names: block, head, tip, reorganisation, agreement, "

@@ -40,12 +40,11 @@ public class FinalityReader {
     }
 
     /** Returns how a block became final. Throws a problem on mined networks, for block 0, and if no node reports it. */
-    public FinalityInfo finality(String hashText) {
-        return find(chain.block(hashText))
+    public FinalityInfo finality(BlockHash hash) {
+        return find(chain.block(hash))
                 .orElseThrow(() -> new ProblemException(
                         ExplorerProblem.UNKNOWN_FINALITY,
-                        "No reachable node reports how block " + hashText
-                                + " became final. Nobody voted for block 0."));
+                        "No reachable node reports how block " + hash + " became final. Nobody voted for block 0."));
     }
 
     /** The same; empty if no node tells. */
@@ -118,8 +117,7 @@ public class FinalityReader {
     }
 
     /** Proof that a transaction is final, which can be verified without a node. */
-    public ReceiptDocument receipt(String idText) {
-        TransactionId id = Inputs.transactionId(idText);
+    public ReceiptDocument receipt(TransactionId id) {
         chain.requireQuorum();
         return nodes.receipt(id)
                 .orElseThrow(() -> new ProblemException(

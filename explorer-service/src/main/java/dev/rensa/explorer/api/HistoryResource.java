@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api;
 
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -7,9 +9,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /** What happened: reorganisations, and figures over the last blocks. */
@@ -31,85 +31,36 @@ public class HistoryResource {
      * Reorganisations of all nodes, newest first.
      *
      * @param after {@code next} of the previous page
-     * @param limit 1 to 100
      */
     @GET
     @Path("reorganisations")
-    public ReorganisationInfo.Page reorganisations(
-            @QueryParam("after") @Nullable String after,
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "100",
-                                            defaultValue = "25"))
-                    @QueryParam("limit")
-                    @DefaultValue("25")
-                    String limit) {
-        return reorganisations.page(after, Inputs.whole("limit", limit, 1, ReorganisationReader.MAX_PAGE));
+    public ReorganisationInfo.Page listReorganisations(
+            @QueryParam("after") @Schema(pattern = ReorganisationReader.CURSOR) @Nullable String after,
+            @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(100) int limit) {
+        return reorganisations.page(after, limit);
     }
 
-    /**
-     * Figures over the newest blocks.
-     *
-     * @param blocks how many, 1 to 10,000
-     */
+    /** Figures over the newest blocks. */
     @GET
     @Path("stats")
-    public StatsInfo stats(
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "10000",
-                                            defaultValue = "1000"))
-                    @QueryParam("blocks")
-                    @DefaultValue("1000")
-                    String blocks) {
-        return statistics.over(Statistics.requireBlocks(blocks));
+    public StatsInfo getStatistics(
+            @QueryParam("blocks") @DefaultValue("1000") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
+        return statistics.over(blocks);
     }
 
-    /**
-     * Statistics of the newest blocks over time, in at most 60 groups.
-     *
-     * @param blocks how many, 1 to 10,000
-     */
+    /** Statistics of the newest blocks over time, in at most 60 groups. */
     @GET
     @Path("series")
-    public SeriesInfo series(
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "10000",
-                                            defaultValue = "120"))
-                    @QueryParam("blocks")
-                    @DefaultValue("120")
-                    String blocks) {
-        return series.over(Statistics.requireBlocks(blocks));
+    public SeriesInfo getSeries(
+            @QueryParam("blocks") @DefaultValue("120") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
+        return series.over(blocks);
     }
 
     /** Who mined the newest blocks, most first; at most 100. */
     @GET
     @Path("miners")
-    public List<StatsInfo.MinerInfo> miners(
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "10000",
-                                            defaultValue = "1000"))
-                    @QueryParam("blocks")
-                    @DefaultValue("1000")
-                    String blocks) {
-        return statistics.miners(Statistics.requireBlocks(blocks));
+    public List<StatsInfo.MinerInfo> listMiners(
+            @QueryParam("blocks") @DefaultValue("1000") @Min(1) @Max(Statistics.MAX_BLOCKS) int blocks) {
+        return statistics.miners(blocks);
     }
 }

@@ -1,11 +1,29 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.lab.StoryPlan;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** What the lab is told to do; nodes are named by their keys. */
 public final class LabRequests {
+
+    /** The same limit as on the nodes. */
+    private static final long MAX_SECONDS = 86_400;
+
+    /** The same limit as on the nodes. */
+    private static final int MAX_DELAY_MILLIS = 10_000;
+
+    private static final String KEY = "^[0-9a-f]{64}$";
+
+    /** {@link LabReader} checks the keys against the reachable nodes. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(required = true, minItems = 1, pattern = KEY)
+    @interface NodeKeys {}
 
     private LabRequests() {}
 
@@ -15,11 +33,9 @@ public final class LabRequests {
      * @param forSeconds after what time the cuts heal by themselves, 1 to 86,400; never when left out
      */
     public record SplitRequest(
-            @Schema(minItems = 1, required = true) @Nullable List<String> left,
-            @Schema(minItems = 1, required = true) @Nullable List<String> right,
-
-            @Schema(minimum = "1", maximum = "86400") @Nullable
-            Long forSeconds) {}
+            @NodeKeys @Nullable List<String> left,
+            @NodeKeys @Nullable List<String> right,
+            @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
     /**
      * Disturb, or heal, the link between two nodes, on both of its sides.
@@ -33,24 +49,19 @@ public final class LabRequests {
      * @param forSeconds after what time it heals by itself, 1 to 86,400; never when left out
      */
     public record LinkRequest(
-            @Schema(required = true) @Nullable String a,
-            @Schema(required = true) @Nullable String b,
+            @Schema(required = true, pattern = KEY) @Nullable
+            String a,
+
+            @Schema(required = true, pattern = KEY) @Nullable
+            String b,
+
             @Nullable Boolean heal,
             @Nullable Boolean cut,
-
-            @Schema(minimum = "0", maximum = "10000") @Nullable
-            Integer delayMillis,
-
-            @Schema(minimum = "0", maximum = "10000") @Nullable
-            Integer jitterMillis,
-
-            @Schema(minimum = "0", maximum = "100") @Nullable
-            Integer lossPercent,
-
+            @Min(0) @Max(MAX_DELAY_MILLIS) @Nullable Integer delayMillis,
+            @Min(0) @Max(MAX_DELAY_MILLIS) @Nullable Integer jitterMillis,
+            @Min(0) @Max(100) @Nullable Integer lossPercent,
             @Nullable Long seed,
-
-            @Schema(minimum = "1", maximum = "86400") @Nullable
-            Long forSeconds) {}
+            @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
     /**
      * Command miners.
@@ -60,18 +71,13 @@ public final class LabRequests {
      * @param forSeconds time after which miners resume after {@code stop}, 1 to 86,400; never when left out
      */
     public record MiningRequest(
-            @Schema(minItems = 1, required = true) @Nullable List<String> nodes,
+            @NodeKeys @Nullable List<String> nodes,
 
-            @Schema(
-                    required = true,
-                    enumeration = {"start", "stop", "mine"})
-            @Nullable
+            @Schema(required = true, pattern = "start|stop|mine") @Nullable
             String action,
 
-            @Schema(minimum = "1", maximum = "20") @Nullable Integer blocks,
-
-            @Schema(minimum = "1", maximum = "86400") @Nullable
-            Long forSeconds) {}
+            @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer blocks,
+            @Min(1) @Max(MAX_SECONDS) @Nullable Long forSeconds) {}
 
     /**
      * Let a validator lie, or end that.
@@ -81,12 +87,10 @@ public final class LabRequests {
      *     blocks at a time and votes for both)
      */
     public record BehaviourOrder(
-            @Schema(required = true) @Nullable String node,
+            @Schema(required = true, pattern = KEY) @Nullable
+            String node,
 
-            @Schema(
-                    required = true,
-                    enumeration = {"honest", "silent", "two-faced"})
-            @Nullable
+            @Schema(required = true, pattern = "honest|silent|two-faced") @Nullable
             String behaviour) {}
 
     /**
@@ -98,8 +102,8 @@ public final class LabRequests {
      * @param attackerBlocks that the attacker mines meanwhile, 1 to 20; one more than {@code confirmations} when left out
      */
     public record StoryRequest(
-            @Schema(minItems = 1, required = true) @Nullable List<String> honest,
-            @Schema(minItems = 1, required = true) @Nullable List<String> attackers,
-            @Schema(minimum = "1", maximum = "20") @Nullable Integer confirmations,
-            @Schema(minimum = "1", maximum = "20") @Nullable Integer attackerBlocks) {}
+            @NodeKeys @Nullable List<String> honest,
+            @NodeKeys @Nullable List<String> attackers,
+            @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer confirmations,
+            @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer attackerBlocks) {}
 }

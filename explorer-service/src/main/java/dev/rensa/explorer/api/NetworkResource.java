@@ -2,6 +2,8 @@ package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.link.Link;
 import dev.rensa.explorer.link.LinkBook;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -18,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public class NetworkResource {
 
-    private static final int MAX_HEIGHTS = 200;
-
     private final NetworkReader network;
     private final Search search;
     private final LinkBook links;
@@ -33,46 +33,41 @@ public class NetworkResource {
     /** Every node known, reachable or not and why. */
     @GET
     @Path("nodes")
-    public List<NodeInfo> nodes() {
+    public List<NodeInfo> listNodes() {
         return network.nodes();
     }
 
     /** Who is connected to whom, as the nodes say; each connection once. */
     @GET
     @Path("links")
-    public List<Link> links() {
+    public List<Link> listLinks() {
         return links.links();
     }
 
     /** The recent blocks of all nodes, on all branches. */
     @GET
     @Path("tree")
-    public TreeInfo tree(
-            @Parameter(
-                            description = "Number of newest heights; all if absent",
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "" + MAX_HEIGHTS))
+    public TreeInfo getTree(
+            @Parameter(description = "Number of newest heights; all if absent")
                     @QueryParam("heights")
+                    @Min(1)
+                    @Max(200)
                     @Nullable
-                    String heights) {
-        return heights == null ? network.tree() : network.tree(Inputs.whole("heights", heights, 1, MAX_HEIGHTS));
+                    Integer heights) {
+        return heights == null ? network.tree() : network.tree(heights);
     }
 
     /** Whether the nodes agree on one chain, and where they part. */
     @GET
     @Path("agreement")
-    public AgreementInfo agreement() {
+    public AgreementInfo getAgreement() {
         return network.agreement();
     }
 
     /** Returns the mempool. */
     @GET
     @Path("mempool")
-    public MempoolInfo mempool() {
+    public MempoolInfo getMempool() {
         return network.mempool();
     }
 
@@ -90,7 +85,7 @@ public class NetworkResource {
     /** The explorer itself: which network, how far the index is. */
     @GET
     @Path("status")
-    public StatusInfo status() {
+    public StatusInfo getStatus() {
         return network.status();
     }
 }

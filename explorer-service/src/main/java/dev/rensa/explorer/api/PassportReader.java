@@ -30,8 +30,7 @@ public class PassportReader {
     }
 
     /** When each node admitted, mined, lost and dropped a transaction, with reasons; and what nodes say of it now. */
-    public PassportInfo passport(String idText) {
-        TransactionId id = Inputs.transactionId(idText);
+    public PassportInfo passport(TransactionId id) {
         // The store may lack the last second, and memory lacks events from before the last start. Another explorer may
         // have written the store, so an event can appear in both with different times.
         List<Stamp> kept = history.stamps(id);

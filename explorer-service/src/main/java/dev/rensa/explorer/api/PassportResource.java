@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -20,7 +22,7 @@ public class PassportResource {
     /** When each node admitted, mined, lost and dropped a transaction, with reasons; and what nodes say of it now. */
     @GET
     @Path("tx/{id}/passport")
-    public PassportInfo passport(@PathParam("id") String id) {
+    public PassportInfo getPassport(@PathParam("id") @HexHash TransactionId id) {
         return passports.passport(id);
     }
 }

@@ -1,5 +1,8 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import jakarta.ws.rs.GET;
@@ -11,6 +14,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Validators, final blocks and receipts of quorum networks, and the genesis of any network. */
@@ -31,14 +35,16 @@ public class QuorumResource {
     /** The validators and their participation, merged from all nodes. */
     @GET
     @Path("validators")
-    public ValidatorsInfo validators() {
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404", description = "Blocks are mined on this network: it has no validators.")
+    public ValidatorsInfo getValidators() {
         return validators.validators();
     }
 
     /** Who proposed a block and who voted for it. */
     @GET
     @Path("block/{hash}/finality")
-    public FinalityInfo finality(@PathParam("hash") String hash) {
+    public FinalityInfo getFinality(@PathParam("hash") @HexHash BlockHash hash) {
         return finality.finality(hash);
     }
 
@@ -46,13 +52,11 @@ public class QuorumResource {
     @GET
     @Path("tx/{id}/receipt")
     @APIResponseSchema(ReceiptDocument.class)
-    public Response receipt(@PathParam("id") String id) {
+    public Response getReceipt(@PathParam("id") @HexHash TransactionId id) {
         // A receipt has one form, which another JSON writer might change.
         String receipt = finality.receipt(id).toJson();
         return Response.ok(receipt, MediaType.APPLICATION_JSON_TYPE)
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        "attachment; filename=\"receipt-" + Inputs.transactionId(id) + ".json\"")
+                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"receipt-" + id + ".json\"")
                 .build();
     }
 
@@ -60,7 +64,7 @@ public class QuorumResource {
     @GET
     @Path("genesis")
     @APIResponseSchema(GenesisDocument.class)
-    public Response genesis(@Context Request request) {
+    public Response getGenesis(@Context Request request) {
         return Cached.whileTip(
                 request,
                 chain.cursor().network().toHex(),

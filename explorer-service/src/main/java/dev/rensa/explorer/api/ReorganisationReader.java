@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ReorganisationReader {
 
-    static final int MAX_PAGE = 100;
-    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18})-([0-9a-f]{64})");
+    static final String CURSOR = "^([0-9]{1,18})-([0-9a-f]{64})$";
 
     private final ReorganisationStore store;
     private final ChainReader chain;
@@ -34,7 +33,7 @@ public class ReorganisationReader {
         long time = Long.MAX_VALUE;
         String node = "";
         if (after != null) {
-            Matcher cursor = CURSOR.matcher(after);
+            Matcher cursor = Pattern.compile(CURSOR).matcher(after);
             if (!cursor.matches()) {
                 throw new ProblemException(
                         ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");

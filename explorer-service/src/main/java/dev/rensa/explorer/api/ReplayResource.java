@@ -1,6 +1,7 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.ArrivalsInfo.Arrival;
+import dev.rensa.explorer.api.ChainParameters.HexHash;
 import dev.rensa.explorer.api.ReplayInfo.ReplayEvent;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.PublishedEvent;
@@ -9,6 +10,8 @@ import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -22,9 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the recorded history of events. */
@@ -32,15 +33,8 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public class ReplayResource {
 
-    private static final int MAX_PAGE = 2_000;
-
-    /** Times have up to 18 digits. */
-    private static final long LAST_MILLIS = 999_999_999_999_999_999L;
-
-    private static final String LAST = "" + LAST_MILLIS;
-
     private static final long HOUR_MILLIS = 3_600_000;
-    private static final Pattern CURSOR = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");
+    private static final String CURSOR = "^([0-9]{1,18})-([0-9]{1,18})$";
 
     private final HistoryStore history;
     private final ChainReader chain;
@@ -61,34 +55,17 @@ public class ReplayResource {
      * @param from milliseconds since 1970-01-01 UTC; an hour ago if absent
      * @param to included; now if absent
      * @param after {@code next} of the previous page
-     * @param limit 1 to 2,000
      */
     @GET
     @Path("replay")
-    public ReplayInfo replay(
-            @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0", maximum = LAST))
-                    @QueryParam("from")
-                    @Nullable
-                    String from,
-            @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0", maximum = LAST))
-                    @QueryParam("to")
-                    @Nullable
-                    String to,
-            @QueryParam("after") @Nullable String after,
-            @Parameter(
-                            schema =
-                                    @Schema(
-                                            type = SchemaType.INTEGER,
-                                            format = "int32",
-                                            minimum = "1",
-                                            maximum = "2000",
-                                            defaultValue = "1000"))
-                    @QueryParam("limit")
-                    @DefaultValue("1000")
-                    String limit) {
-        int most = Inputs.whole("limit", limit, 1, MAX_PAGE);
-        long end = to == null ? System.currentTimeMillis() : Inputs.whole("to", to, 0, LAST_MILLIS);
-        long begin = from == null ? Math.max(0, end - HOUR_MILLIS) : Inputs.whole("from", from, 0, LAST_MILLIS);
+    public ReplayInfo getReplay(
+            @QueryParam("from") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long from,
+            @QueryParam("to") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long to,
+            @QueryParam("after") @Schema(pattern = CURSOR) @Nullable String after,
+            @QueryParam("limit") @DefaultValue("1000") @Min(1) @Max(2_000) int limit) {
+
+        long end = to == null ? System.currentTimeMillis() : to;
+        long begin = from == null ? Math.max(0, end - HOUR_MILLIS) : from;
         if (begin > end) {
             throw new ProblemException(
                     ExplorerProblem.OUT_OF_RANGE,
@@ -99,7 +76,7 @@ public class ReplayResource {
         long time = start.map(PublishedEvent::timeMillis).orElse(begin);
         long number = 0;
         if (after != null) {
-            Matcher cursor = CURSOR.matcher(after);
+            Matcher cursor = Pattern.compile(CURSOR).matcher(after);
             if (!cursor.matches()) {
                 throw new ProblemException(
                         ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
@@ -107,8 +84,8 @@ public class ReplayResource {
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));
         }
-        List<PublishedEvent> told = history.told(network, time, end, number, most);
-        String next = told.size() < most
+        List<PublishedEvent> told = history.told(network, time, end, number, limit);
+        String next = told.size() < limit
                 ? null
                 : told.getLast().timeMillis() + "-" + told.getLast().number();
         return new ReplayInfo(
@@ -127,8 +104,8 @@ public class ReplayResource {
     /** When each node that was watched took a block, on whatever branch, for its tip. */
     @GET
     @Path("block/{hash}/arrivals")
-    public ArrivalsInfo arrivals(@PathParam("hash") String hashText) {
-        BlockHash hash = Inputs.blockHash(hashText);
+    public ArrivalsInfo getArrivals(@PathParam("hash") @HexHash BlockHash hash) {
+
         TreeBlock block = tree.snapshot()
                 .block(hash)
                 .or(() -> history.block(chain.cursor().network(), hash))

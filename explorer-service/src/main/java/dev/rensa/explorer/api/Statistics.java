@@ -93,11 +93,6 @@ public class Statistics {
                 .toList();
     }
 
-    /** Reads the parameter {@code blocks}: a number of blocks that a question may read; anything else is a problem. */
-    public static int requireBlocks(String text) {
-        return Inputs.whole("blocks", text, 1, MAX_BLOCKS);
-    }
-
     static @Nullable PropagationInfo propagation(List<TreeBlock> blocks) {
         long[] delays = blocks.stream()
                 .flatMapToLong(block -> block.firstSeen().stream()

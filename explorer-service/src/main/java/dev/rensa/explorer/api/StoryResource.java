@@ -8,22 +8,23 @@ import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.protocol.api.Administrative;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeTroubleException;
-import io.vertx.core.http.HttpServerRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** The guided story of a double spend across a partition. What changes something is administrative. */
 @Path("/api/lab/story")
@@ -31,37 +32,40 @@ import org.jspecify.annotations.Nullable;
 public class StoryResource {
 
     private static final int CONFIRMATIONS = 2;
+    private static final String NO_STORY = "No story has been started.";
 
     private final StoryBook book;
     private final LabReader reader;
     private final NodeDirectory directory;
-    private final AdminGuard guard;
 
-    StoryResource(StoryBook book, LabReader reader, NodeDirectory directory, AdminGuard guard) {
+    StoryResource(StoryBook book, LabReader reader, NodeDirectory directory) {
         this.book = book;
         this.reader = reader;
         this.directory = directory;
-        this.guard = guard;
     }
 
     /** The last story as it stands. */
     @GET
-    public StoryView story() {
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404", description = NO_STORY)
+    public StoryView getStory() {
         return book.view()
-                .orElseThrow(() ->
-                        new ProblemException(ExplorerProblem.NO_STORY, "No story has been started since the explorer started."));
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_STORY, "No story has been started since the explorer started."));
     }
 
-    /** Creates a story without running a step. An administrative call. */
+    /** Creates a story without running a step. */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public StoryView begin(@Nullable StoryRequest wish, @Context HttpServerRequest request) {
-        guard.check(request);
-        if (!book.begin(plan(LabResource.required(wish)), genesis())) {
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
+    @Administrative
+    public StoryView beginStory(@NotNull @Valid StoryRequest body) {
+        if (!book.begin(plan(body), genesis())) {
             throw new ProblemException(
                     ExplorerProblem.STORY_UNDER_WAY, "Another story is running. End it and wait for its current step.");
         }
-        return story();
+        return getStory();
     }
 
     private StoryPlan plan(StoryRequest wish) {
@@ -78,16 +82,9 @@ public class StoryResource {
         if (!Stream.concat(honest.stream(), attackers.stream()).allMatch(LabOrders::hasLab)) {
             throw LabReader.noLab("A node of the network has no lab");
         }
-        int confirmations = Inputs.inRange(
-                "confirmations",
-                Objects.requireNonNullElse(wish.confirmations(), CONFIRMATIONS),
-                1,
-                StoryPlan.MAX_BLOCKS);
-        int attackerBlocks = Inputs.inRange(
-                "attackerBlocks",
-                Objects.requireNonNullElse(wish.attackerBlocks(), Math.min(confirmations + 1, StoryPlan.MAX_BLOCKS)),
-                1,
-                StoryPlan.MAX_BLOCKS);
+        int confirmations = Objects.requireNonNullElse(wish.confirmations(), CONFIRMATIONS);
+        int attackerBlocks =
+                Objects.requireNonNullElse(wish.attackerBlocks(), Math.min(confirmations + 1, StoryPlan.MAX_BLOCKS));
         return new StoryPlan(honest, attackers, confirmations, attackerBlocks, reader.shareOf(attackers));
     }
 
@@ -105,24 +102,31 @@ public class StoryResource {
         throw new ProblemException(ExplorerProblem.NO_NODE_ANSWERS, "No node provides the genesis document.");
     }
 
-    /** Takes the next step; {@code GET} tells when it is done. An administrative call. */
+    /** Takes the next step; {@code GET} tells when it is done. */
     @POST
     @Path("next")
-    public StoryView next(@Context HttpServerRequest request) {
-        guard.check(request);
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404", description = NO_STORY)
+    @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
+    @Administrative
+    public StoryView continueStory() {
         if (!book.next()) {
-            throw new ProblemException(ExplorerProblem.NO_STEP, "The story has not started, is running a step, or has ended.");
+            throw new ProblemException(
+                    ExplorerProblem.NO_STEP, "The story has not started, is running a step, or has ended.");
         }
         reader.changed();
-        return story();
+        return getStory();
     }
 
-    /** Ends the story: links are healed, and the miners that it stopped go on. An administrative call. */
+    /** Ends the story: links are healed, and the miners that it stopped go on. */
     @DELETE
-    public StoryView end(@Context HttpServerRequest request) {
-        guard.check(request);
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404", description = NO_STORY)
+    @APIResponse(responseCode = "409", description = LabResource.CONFLICT)
+    @Administrative
+    public StoryView endStory() {
         book.end();
         reader.changed();
-        return story();
+        return getStory();
     }
 }

@@ -39,7 +39,7 @@ public class TraceReader {
     }
 
     /** The trace of a transaction; a problem if nothing is known about it. */
-    public TransactionTrace trace(String id) {
+    public TransactionTrace trace(TransactionId id) {
         PassportInfo passport = passports.passport(id);
         try {
             return new TransactionTrace(chain.transaction(id), passport, false, null);

@@ -2,15 +2,15 @@ package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.traffic.SampleTraffic.TrafficInfo;
+import dev.rensa.protocol.api.Administrative;
 import dev.rensa.service.http.ProblemException;
-import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Sample payments on a network with test coins. */
 @Path("/api/traffic")
@@ -18,23 +18,23 @@ import jakarta.ws.rs.core.MediaType;
 public class TrafficResource {
 
     private final SampleTraffic traffic;
-    private final AdminGuard guard;
 
-    TrafficResource(SampleTraffic traffic, AdminGuard guard) {
+    TrafficResource(SampleTraffic traffic) {
         this.traffic = traffic;
-        this.guard = guard;
     }
 
     /** Whether sample payments are available and being sent. */
     @GET
-    public TrafficInfo traffic() {
+    public TrafficInfo getTraffic() {
         return traffic.info();
     }
 
-    /** Sends sample payments for the next minute. An administrative call. */
+    /** Sends sample payments for the next minute. */
     @POST
-    public TrafficInfo start(@Context HttpServerRequest request) {
-        guard.check(request);
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409", description = "This network has no test coins.")
+    @Administrative
+    public TrafficInfo startTraffic() {
         if (!traffic.info().available()) {
             throw new ProblemException(
                     ExplorerProblem.NO_TEST_COINS, "Sample payments need the faucet of a development network.");
@@ -43,10 +43,10 @@ public class TrafficResource {
         return traffic.info();
     }
 
-    /** Stops the sample payments. An administrative call. */
+    /** Stops the sample payments. */
     @DELETE
-    public TrafficInfo stop(@Context HttpServerRequest request) {
-        guard.check(request);
+    @Administrative
+    public TrafficInfo stopTraffic() {
         traffic.stop();
         return traffic.info();
     }

@@ -1,6 +1,7 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
@@ -15,10 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Serves the mempool, fee estimates and transaction submission through the node with the best chain. */
 @Path("/api")
@@ -39,14 +38,14 @@ public class WaitingResource {
     /** Ids of the first 1,000 waiting transactions, highest fee rate first. */
     @GET
     @Path("mempool/txids")
-    public List<String> ids() {
+    public List<String> listMempoolIds() {
         return nodes.waiting("fee").stream().map(TransactionInfo::id).toList();
     }
 
     /** The 10 transactions that came last, newest first. */
     @GET
     @Path("mempool/recent")
-    public List<TransactionInfo> recent() {
+    public List<TransactionInfo> listRecentTransactions() {
         List<TransactionInfo> waiting = nodes.waiting("arrival");
         return waiting.subList(Math.max(0, waiting.size() - RECENT), waiting.size())
                 .reversed();
@@ -55,14 +54,15 @@ public class WaitingResource {
     /** Waiting transactions of an account: its own by nonce, then incoming ones among the 1,000 with the highest fees. */
     @GET
     @Path("address/{address}/txs/mempool")
-    public List<TransactionInfo> waitingOf(@PathParam("address") String address) {
+    public List<TransactionInfo> listWaitingTransactions(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
         return nodes.waitingOf(chain.requireAddress(address));
     }
 
     /** What to pay in mon per 1,024 bytes, by the number of blocks within which it should be mined. */
     @GET
     @Path("fee-estimates")
-    public Map<Integer, Long> fees() {
+    public Map<Integer, Long> getFeeEstimates() {
         Map<Integer, Long> estimates = new TreeMap<>();
         nodes.fees().estimates().forEach(estimate -> estimates.put(estimate.blocks(), estimate.feePerKib()));
         return estimates;
@@ -73,21 +73,16 @@ public class WaitingResource {
     @Path("tx")
     @Consumes(MediaType.TEXT_PLAIN)
     @Produces(MediaType.TEXT_PLAIN)
-    public String submit(
-            @RequestBody(
-                            required = true,
-                            content =
-                                    @Content(
-                                            mediaType = MediaType.TEXT_PLAIN,
-                                            schema =
-                                                    @Schema(
-                                                            type = SchemaType.STRING,
-                                                            pattern = "^\\s*([0-9a-fA-F]{2})+\\s*$")))
-                    String hex) {
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409", description = "The node already has this transaction or a conflicting one.")
+    @APIResponse(responseCode = "422", description = "The transaction violates a rule of the network.")
+    @APIResponse(responseCode = "429", description = "The sender has too many waiting transactions.")
+    public String submitTransaction(@Schema(pattern = "^\\s*([0-9a-fA-F]{2})+\\s*$") String hex) {
         String digits = hex.strip();
         if (digits.length() > 2 * Transaction.MAX_BYTES) {
             throw new ProblemException(
-                    ExplorerProblem.SIZE_LIMIT, "A transaction has at most " + 2 * Transaction.MAX_BYTES + " hexadecimal digits.");
+                    ExplorerProblem.SIZE_LIMIT,
+                    "A transaction has at most " + 2 * Transaction.MAX_BYTES + " hexadecimal digits.");
         }
         try {
             return nodes.submit(Transaction.decode(HexFormat.of().parseHex(digits)))

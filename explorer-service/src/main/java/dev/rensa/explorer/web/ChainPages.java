@@ -4,12 +4,14 @@ import dev.rensa.explorer.api.AccountReader;
 import dev.rensa.explorer.api.BlockInfo;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.FinalityReader;
+import dev.rensa.explorer.api.Inputs;
 import dev.rensa.explorer.api.Search;
 import dev.rensa.explorer.api.SearchInfo;
 import dev.rensa.explorer.api.TraceReader;
 import dev.rensa.explorer.api.TransactionInfo;
 import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
@@ -63,7 +65,7 @@ public class ChainPages {
     @Path("blocks")
     public Response blocks(@Context HttpServerRequest request, @QueryParam("from") @Nullable String from) {
         return desk.page(request, "blocks", reader -> {
-            List<BlockInfo> blocks = from == null ? chain.newestBlocks() : chain.blocksPage(from);
+            List<BlockInfo> blocks = from == null ? chain.newestBlocks() : chain.blocksPage(Inputs.height(from));
             long highest = blocks.getFirst().height();
             long tip = chain.tipHeight();
             long newer = highest < tip ? Math.min(tip, highest + ChainReader.PAGE_BLOCKS) : -1;
@@ -78,8 +80,11 @@ public class ChainPages {
             @PathParam("block") String name,
             @QueryParam("start") @Nullable String start) {
         return desk.page(request, "blocks", reader -> {
-            BlockInfo block = HASH.matcher(name).matches() ? chain.block(name) : chain.blockAt(name);
-            List<TransactionInfo> transactions = chain.transactionsIn(block.hash(), start == null ? "0" : start);
+            BlockInfo block = HASH.matcher(name).matches()
+                    ? chain.block(Inputs.blockHash(name))
+                    : chain.blockAt(Inputs.height(name));
+            List<TransactionInfo> transactions =
+                    chain.transactionsIn(BlockHash.fromHex(block.hash()), start == null ? 0 : Inputs.position(start));
             int first = transactions.isEmpty() ? 0 : position(transactions.getFirst());
             int next = first + transactions.size();
             return Pages.block(
@@ -97,7 +102,7 @@ public class ChainPages {
     @Path("tx/{id}")
     public Response transaction(@Context HttpServerRequest request, @PathParam("id") String id) {
         return desk.page(request, "", reader -> {
-            TransactionTrace trace = traces.trace(id);
+            TransactionTrace trace = traces.trace(Inputs.transactionId(id));
             return Pages.transaction(
                     trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
         });

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.Inputs;
 import dev.rensa.explorer.api.LabInfo;
 import dev.rensa.explorer.api.LabReader;
 import dev.rensa.explorer.api.NetworkReader;
@@ -82,7 +83,7 @@ public class LabPages {
     /** The lab stays usable while no node knows the transaction. */
     private Optional<TransactionTrace> trace(String id) {
         try {
-            return Optional.of(traces.trace(id));
+            return Optional.of(traces.trace(Inputs.transactionId(id)));
         } catch (ProblemException e) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.web;
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.FinalityReader;
+import dev.rensa.explorer.api.Inputs;
 import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.ReorganisationReader;
 import dev.rensa.explorer.api.Series;
@@ -123,9 +124,9 @@ public class NetworkPages {
                 request,
                 "miners",
                 reader -> Pages.miners(
-                        Statistics.requireBlocks(blocks),
-                        (int) Math.min(Statistics.requireBlocks(blocks), chain.tipHeight()),
-                        statistics.miners(Statistics.requireBlocks(blocks)),
+                        Inputs.blocks(blocks),
+                        (int) Math.min(Inputs.blocks(blocks), chain.tipHeight()),
+                        statistics.miners(Inputs.blocks(blocks)),
                         reader.ages()));
     }
 
@@ -134,7 +135,7 @@ public class NetworkPages {
     public Response charts(
             @Context HttpServerRequest request, @QueryParam("blocks") @DefaultValue("120") String blocks) {
         return desk.page(request, "charts", reader -> {
-            int count = Statistics.requireBlocks(blocks);
+            int count = Inputs.blocks(blocks);
             StatsInfo stats = statistics.over(count);
             return Pages.charts(count, stats, series.over(count), reader.ages());
         });

@@ -45,6 +45,16 @@ class ApiDocumentTest {
         assertThat(without).isEmpty();
     }
 
+    /** The scanner omits the success of an operation that declares only errors. */
+    @Test
+    void shouldDescribeTheSuccessOfEveryOperation() {
+        forEveryOperation(
+                (name, operation) -> assertThat(operation.path("responses").fieldNames())
+                        .toIterable()
+                        .as(name)
+                        .anyMatch(status -> status.startsWith("2")));
+    }
+
     /** The contracts of the nodes lie on the class path too. */
     @Test
     void shouldDescribeNoCallsOfNodes() {

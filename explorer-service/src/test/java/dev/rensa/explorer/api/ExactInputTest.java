@@ -71,7 +71,7 @@ class ExactInputTest {
                     .statusCode(400)
                     .contentType(Problem.MEDIA_TYPE)
                     .body("code", equalTo("out-of-range"))
-                    .body("detail", containsString(name + " must be a "));
+                    .body("detail", containsString("`" + name + "` must be a "));
         }
         given().urlEncodingEnabled(false)
                 .get(path + "?" + name + "=")
@@ -90,7 +90,7 @@ class ExactInputTest {
         /api/reorganisations?after=                 | empty-parameter    | after
         /api/replay?after=5                         | invalid-cursor     | after
         /api/replay?from=9&to=8                     | out-of-range       | from must be between 0
-        /api/lab/odds?share=x&attackers=y           | out-of-range       | share must be
+        /api/lab/odds?share=x&attackers=y           | out-of-range       | `share` must be
         """)
     void shouldRefuseParametersThatWouldHaveToBeGuessed(String path, String code, String words) {
         get(path)

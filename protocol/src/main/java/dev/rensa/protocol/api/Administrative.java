@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a call for operators only. It needs the node's admin key. If no key is set, it must come from the node's own
- * machine.
+ * Marks a call for operators only. It needs the admin key of the node or explorer. If no key is set, it must come
+ * from the same machine.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -1,0 +1,35 @@
+package dev.rensa.service.request;
+
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
+import java.lang.annotation.Annotation;
+import java.util.List;
+
+/** Words for what constraints expect. They follow the name of a parameter or field. */
+final class Expectations {
+    private Expectations() {}
+
+    /** States both bounds, although a value breaks only one of them. */
+    static String number(boolean whole, List<Annotation> constraints) {
+        String from = "";
+        String to = "";
+        for (Annotation constraint : constraints) {
+            if (constraint instanceof Min min) {
+                from = " from " + min.value();
+            } else if (constraint instanceof Max max) {
+                to = " to " + max.value();
+            }
+        }
+        String range = from.isEmpty() == to.isEmpty() ? from + to : from.isEmpty() ? " up" + to : from + " upwards";
+        return (whole ? "must be a whole number" : "must be a number") + range;
+    }
+
+    static String size(Size size, String unit) {
+        return "must have " + (size.min() == 0 ? "at most " : size.min() + " to ") + size.max() + " " + unit;
+    }
+
+    static String oneOf(List<String> words) {
+        return "must be `" + String.join("`, `", words.subList(0, words.size() - 1)) + "` or `" + words.getLast() + "`";
+    }
+}
