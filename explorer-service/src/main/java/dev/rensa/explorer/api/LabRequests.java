@@ -1,5 +1,8 @@
 package dev.rensa.explorer.api;
 
+import static dev.rensa.protocol.api.LinkFaultRequest.MAX_DELAY_MILLIS;
+import static dev.rensa.protocol.api.LinkFaultRequest.MAX_SECONDS;
+
 import dev.rensa.explorer.lab.StoryPlan;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -11,12 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the lab is told to do; nodes are named by their keys. */
 public final class LabRequests {
-
-    /** The same limit as on the nodes. */
-    private static final long MAX_SECONDS = 86_400;
-
-    /** The same limit as on the nodes. */
-    private static final int MAX_DELAY_MILLIS = 10_000;
 
     private static final String KEY = "^[0-9a-f]{64}$";
 

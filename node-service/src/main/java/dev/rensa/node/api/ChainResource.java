@@ -27,14 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** Blocks, pages of them, and branches. */
 public class ChainResource implements ChainApi {
 
-    static final int MAX_PAGE_BLOCKS = 100;
-
-    static final int MAX_PAGE_HEADERS = 2_000;
-
     /** A page ends once it holds this many, so that an answer stays within a few megabytes. */
     private static final int MAX_PAGE_TRANSACTIONS = 5_000;
-
-    static final int MAX_RAW_BLOCKS = 1_000;
 
     /** The size limit of a packed page, equal to the usual maximum block size. Only the first block may exceed it. */
     private static final int MAX_RAW_BYTES = 4 << 20;
@@ -52,12 +46,10 @@ public class ChainResource implements ChainApi {
 
     @Override
     public ChainPage chain(@Nullable Long from, int limit) {
-        RequestChecks.inRange("limit", limit, 1, MAX_PAGE_BLOCKS);
         ChainHead head = chain.head();
         if (from == null) {
             return newestPage(head, limit);
         }
-        RequestChecks.inRange("from", from, 0, Long.MAX_VALUE);
         List<BlockView> blocks = new ArrayList<>();
         int transactions = 0;
         for (long height = from;
@@ -94,11 +86,8 @@ public class ChainResource implements ChainApi {
 
     @Override
     public HeadersPage headers(@Nullable Long from, int limit) {
-        RequestChecks.inRange("limit", limit, 1, MAX_PAGE_HEADERS);
         ChainHead head = chain.head();
-        long first = from == null
-                ? Math.max(0, head.height() - limit + 1)
-                : RequestChecks.inRange("from", from, 0, Long.MAX_VALUE);
+        long first = from == null ? Math.max(0, head.height() - limit + 1) : from;
         List<HeaderView> headers = new ArrayList<>();
         for (long height = first; height <= head.height() && headers.size() < limit; height++) {
             HeaderView header = views.header(entry(canonicalHash(height)));
@@ -114,8 +103,6 @@ public class ChainResource implements ChainApi {
     /** Header and body as they are stored: nothing is decoded. */
     @Override
     public byte[] rawChain(long from, int limit) {
-        RequestChecks.inRange("from", from, 0, Long.MAX_VALUE);
-        RequestChecks.inRange("limit", limit, 1, MAX_RAW_BLOCKS);
         ByteWriter page = new ByteWriter(BlockHeader.BYTES * limit);
         Optional<BlockHash> next = chain.canonicalHash(from);
         BlockHash last = next.orElseThrow(() -> aboveTip(from));

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 @Path(NodeApi.EVENTS_PATH)
 public class EventsResource {
 
+    private static final String TYPE = "(block|reorganisation|transaction|peer|validator)";
+
     private final EventStream stream;
 
     EventsResource(EventStream stream) {
@@ -31,6 +34,7 @@ public class EventsResource {
 
     @GET
     @Produces(MediaType.SERVER_SENT_EVENTS)
+    @Operation(summary = "Server-sent events: blocks, reorganisations, transactions, peers")
     @APIResponse(
             responseCode = "200",
             description = "A stream of events that lasts until the client disconnects",
@@ -50,8 +54,19 @@ public class EventsResource {
     public Multi<OutboundSseEvent> events(
             @Context Sse sse,
             @Context HttpServerRequest request,
-            @QueryParam("types") @Nullable String types,
-            @HeaderParam("Last-Event-ID") @Nullable String lastId) {
+            @QueryParam("types")
+                    @Schema(
+                            description = "Comma-separated event types; by default all",
+                            pattern = "^" + TYPE + "(," + TYPE + ")*$",
+                            examples = "block,reorganisation")
+                    @Nullable
+                    String types,
+            @HeaderParam("Last-Event-ID")
+                    @Schema(
+                            description = "Id of the last event seen: the stream resumes after it",
+                            examples = "1767225600000-42")
+                    @Nullable
+                    String lastId) {
         // A proxy such as nginx would keep events back until its buffer is full.
         request.response().putHeader("X-Accel-Buffering", "no");
         return Multi.createFrom()

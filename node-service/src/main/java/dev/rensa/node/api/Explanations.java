@@ -37,7 +37,7 @@ class Explanations {
     }
 
     ExplanationView explain(String text) {
-        TransactionId id = RequestChecks.transactionId(text);
+        TransactionId id = TransactionId.fromHex(text);
         // Query the chain twice, to find a transaction that is mined or abandoned in between.
         return mined(id)
                 .or(() -> mempool.findPooled(id).map(this::waiting))

@@ -1,6 +1,5 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.lab.Lab;
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.NodeKey;
@@ -16,13 +15,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Sets and removes link faults: cuts, delays and message loss. */
 public class LabResource implements LabApi {
-
-    /** Longest time after which a fault heals by itself. */
-    static final long MAX_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
     /** A generated seed must be exactly representable as a JavaScript number. */
     private static final long SEEDS = 1L << 53;
@@ -57,48 +52,39 @@ public class LabResource implements LabApi {
 
     @Override
     @Blocking
-    public CompletionStage<LabView> disturbLink(String nodeKey, @Nullable LinkFaultRequest request) {
-        if (request != null && request.nodeKeys() != null) {
+    public CompletionStage<LabView> disturbLink(String nodeKey, LinkFaultRequest body) {
+        if (body.nodeKeys() != null) {
             throw RequestChecks.malformed("the path already identifies the node: omit `nodeKeys`");
         }
-        return disturb(List.of(RequestChecks.nodeKey(nodeKey)), request);
+        return disturb(List.of(NodeKey.fromHex(nodeKey)), body);
     }
 
     @Override
     @Blocking
-    public CompletionStage<LabView> disturbLinks(@Nullable LinkFaultRequest request) {
-        if (request == null || request.nodeKeys() == null) {
+    public CompletionStage<LabView> disturbLinks(LinkFaultRequest body) {
+        if (body.nodeKeys() == null) {
             throw RequestChecks.malformed("`nodeKeys` is missing: list the nodes whose links should change");
         }
-        RequestChecks.inRange("length of nodeKeys", request.nodeKeys().size(), 1, Lab.MAX_FAULTS);
-        return disturb(
-                request.nodeKeys().stream()
-                        .map(RequestChecks::nodeKey)
-                        .distinct()
-                        .toList(),
-                request);
+
+        return disturb(body.nodeKeys().stream().map(NodeKey::fromHex).distinct().toList(), body);
     }
 
-    private CompletionStage<LabView> disturb(List<NodeKey> keys, @Nullable LinkFaultRequest request) {
-        if (request == null) {
-            throw RequestChecks.malformed("the body is missing: describe the fault of the link");
-        }
-        LinkFault fault = fault(request);
-        Long seconds = request.forSeconds();
-        OptionalLong forMillis = seconds == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(
-                        TimeUnit.SECONDS.toMillis(RequestChecks.inRange("forSeconds", seconds, 1, MAX_SECONDS)));
+    private CompletionStage<LabView> disturb(List<NodeKey> keys, LinkFaultRequest body) {
+
+        LinkFault fault = fault(body);
+        Long seconds = body.forSeconds();
+        OptionalLong forMillis =
+                seconds == null ? OptionalLong.empty() : OptionalLong.of(TimeUnit.SECONDS.toMillis(seconds));
         return lab.disturb(keys, fault, forMillis).thenApply(_ -> lab());
     }
 
-    private static LinkFault fault(LinkFaultRequest request) {
+    private static LinkFault fault(LinkFaultRequest body) {
         LinkFault fault = new LinkFault(
-                Objects.requireNonNullElse(request.cut(), false),
-                number("delayMillis", request.delayMillis(), LinkFault.MAX_DELAY_MILLIS),
-                number("jitterMillis", request.jitterMillis(), LinkFault.MAX_DELAY_MILLIS),
-                number("lossPercent", request.lossPercent(), LinkFault.MAX_LOSS_PERCENT),
-                request.seed() == null ? ThreadLocalRandom.current().nextLong(SEEDS) : request.seed());
+                Objects.requireNonNullElse(body.cut(), false),
+                Objects.requireNonNullElse(body.delayMillis(), 0),
+                Objects.requireNonNullElse(body.jitterMillis(), 0),
+                Objects.requireNonNullElse(body.lossPercent(), 0),
+                body.seed() == null ? ThreadLocalRandom.current().nextLong(SEEDS) : body.seed());
         if (fault.isNone()) {
             throw RequestChecks.malformed(
                     "no fault is given: set `cut`, `delayMillis`, `jitterMillis` or `lossPercent`, or heal "
@@ -110,14 +96,10 @@ public class LabResource implements LabApi {
         return fault;
     }
 
-    private static int number(String name, @Nullable Integer value, int most) {
-        return value == null ? 0 : (int) RequestChecks.inRange(name, value, 0, most);
-    }
-
     @Override
     @Blocking
     public CompletionStage<LabView> healLink(String nodeKey) {
-        return lab.heal(RequestChecks.nodeKey(nodeKey)).thenApply(_ -> lab());
+        return lab.heal(NodeKey.fromHex(nodeKey)).thenApply(_ -> lab());
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.rensa.protocol.api.LabValidatorApi;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** Makes a validator misbehave in the lab. */
 public class LabValidatorResource implements LabValidatorApi {
@@ -19,9 +18,8 @@ public class LabValidatorResource implements LabValidatorApi {
     }
 
     @Override
-    public CompletionStage<LabView> behave(@Nullable BehaviourRequest request) {
-        ValidatorBehaviour behaviour = ValidatorBehaviour.of(request == null ? null : request.behaviour())
-                .orElseThrow(() -> RequestChecks.malformed("`behaviour` must be `honest`, `silent` or `two-faced`"));
+    public CompletionStage<LabView> behave(BehaviourRequest body) {
+        ValidatorBehaviour behaviour = ValidatorBehaviour.of(body.behaviour()).orElseThrow();
         return control.behave(behaviour).thenApply(_ -> lab.lab());
     }
 }

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Serves the content of the mempool and fee estimates. */
 public class MempoolResource implements MempoolApi {
 
-    static final int MAX_PAGE_TRANSACTIONS = 1_000;
-
     /** Estimates walk over the mempool, so they are made again no more often than this. */
     private static final long MAX_ESTIMATE_AGE_MILLIS = 1_000;
 
@@ -53,12 +51,11 @@ public class MempoolResource implements MempoolApi {
     @Override
     public MempoolPage mempool(
             String order, @Nullable String sender, @Nullable String state, @Nullable String after, int limit) {
-        RequestChecks.inRange("limit", limit, 1, MAX_PAGE_TRANSACTIONS);
         String prefix = chain.genesis().addressPrefix();
         PoolPage page = mempool.page(new PageQuery(
-                order(order),
+                order.equals("fee") ? Order.FEE : Order.ARRIVAL,
                 Optional.ofNullable(sender).map(address -> RequestChecks.account(address, prefix)),
-                Optional.ofNullable(state).map(MempoolResource::isPending),
+                Optional.ofNullable(state).map("pending"::equals),
                 Optional.ofNullable(after).map(MempoolResource::cursor),
                 limit));
         MempoolView view = mempool.view();
@@ -120,22 +117,6 @@ public class MempoolResource implements MempoolApi {
                 estimate.feePerKib(),
                 estimate.transferFee().mon(),
                 estimate.basis().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    }
-
-    private static Order order(String text) {
-        return switch (text) {
-            case "fee" -> Order.FEE;
-            case "arrival" -> Order.ARRIVAL;
-            default -> throw RequestChecks.malformed("`order` must be `fee` or `arrival`");
-        };
-    }
-
-    private static boolean isPending(String state) {
-        return switch (state) {
-            case "pending" -> true;
-            case "queued" -> false;
-            default -> throw RequestChecks.malformed("`state` must be `pending` or `queued`");
-        };
     }
 
     private static String text(Cursor cursor) {

@@ -31,13 +31,10 @@ public interface Miner {
      * Mines blocks at once, without regard to mode and cap, one request after another.
      *
      * @param account receives subsidy and fees; the configured one when empty
-     * @param count 1 to {@link #MAX_BLOCKS}
+     * @param count at least 1
      * @return the blocks, all of them connected; fails with a {@link ProblemException}
      */
     CompletionStage<List<Block>> mine(Optional<PublicKey> account, int count);
-
-    /** Maximum number of blocks of one request. */
-    int MAX_BLOCKS = 1_000;
 
     /**
      * The state of the miner.

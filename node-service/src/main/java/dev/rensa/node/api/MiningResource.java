@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Starts and stops the miner, and mines blocks on request. */
 public class MiningResource implements MiningApi {
 
-    /** The longest timed pause: a day, as for the lab's faults. */
-    static final long MAX_REST_SECONDS = 86_400;
-
     private final Miner miner;
     private final ChainView chain;
 
@@ -50,17 +47,17 @@ public class MiningResource implements MiningApi {
         if (forSeconds == null) {
             miner.stop();
         } else {
-            miner.rest(Duration.ofSeconds(RequestChecks.inRange("forSeconds", forSeconds, 1, MAX_REST_SECONDS)));
+            miner.rest(Duration.ofSeconds(forSeconds));
         }
         return view();
     }
 
     @Override
     @Blocking
-    public CompletionStage<MinedView> mine(@Nullable MineRequest request) {
-        int count = request == null || request.blocks() == null ? 1 : request.blocks();
-        RequestChecks.inRange("blocks", count, 1, Miner.MAX_BLOCKS);
-        Optional<PublicKey> account = Optional.ofNullable(request)
+    public CompletionStage<MinedView> mine(@Nullable MineRequest body) {
+        int count = body == null || body.blocks() == null ? 1 : body.blocks();
+
+        Optional<PublicKey> account = Optional.ofNullable(body)
                 .flatMap(wish -> Optional.ofNullable(wish.miner()))
                 .map(address -> RequestChecks.account(address, chain.genesis().addressPrefix()));
         return miner.mine(account, count)

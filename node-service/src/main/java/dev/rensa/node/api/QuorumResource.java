@@ -2,6 +2,7 @@ package dev.rensa.node.api;
 
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.TransactionPosition;
+import dev.rensa.node.peer.NodeKey;
 import dev.rensa.protocol.api.QuorumApi;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;
@@ -32,12 +33,12 @@ public class QuorumResource implements QuorumApi {
 
     @Override
     public CompletionStage<ValidatorsView> addValidator(String nodeKey, boolean force) {
-        return validators.vote(RequestChecks.nodeKey(nodeKey), true, force).thenApply(_ -> validators.view());
+        return validators.vote(NodeKey.fromHex(nodeKey), true, force).thenApply(_ -> validators.view());
     }
 
     @Override
     public CompletionStage<ValidatorsView> removeValidator(String nodeKey, boolean force) {
-        return validators.vote(RequestChecks.nodeKey(nodeKey), false, force).thenApply(_ -> validators.view());
+        return validators.vote(NodeKey.fromHex(nodeKey), false, force).thenApply(_ -> validators.view());
     }
 
     @Override
@@ -48,15 +49,13 @@ public class QuorumResource implements QuorumApi {
     @Override
     public byte[] certificates(long from) {
         ByteWriter page = new ByteWriter(Certificate.MAX_BYTES);
-        validators
-                .certificates(RequestChecks.inRange("from", from, 0, Long.MAX_VALUE))
-                .forEach(certificate -> certificate.write(page));
+        validators.certificates(from).forEach(certificate -> certificate.write(page));
         return page.toBytes();
     }
 
     @Override
     public ReceiptDocument receipt(String text) {
-        TransactionId id = RequestChecks.transactionId(text);
+        TransactionId id = TransactionId.fromHex(text);
         if (!validators.isPresent()) {
             throw RequestChecks.notFound("blocks of this network are mined and never final, so there are no receipts");
         }

@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Serves the node's status, peers and genesis. */
 public class StatusResource implements StatusApi {
 
-    /** Largest page of addresses. */
-    static final int MAX_CANDIDATES = 1_000;
-
     private final ChainView chain;
     private final Mempool mempool;
     private final NetworkReport network;
@@ -126,14 +123,13 @@ public class StatusResource implements StatusApi {
 
     @Override
     public PeersView peers(int offset, int limit) {
-        long first = RequestChecks.inRange("offset", offset, 0, Integer.MAX_VALUE);
-        long most = RequestChecks.inRange("limit", limit, 1, MAX_CANDIDATES);
+
         List<CandidateView> candidates = network.candidates();
         return new PeersView(
                 network.maxPeers(),
                 network.peers(),
                 candidates.size(),
-                candidates.stream().skip(first).limit(most).toList());
+                candidates.stream().skip(offset).limit(limit).toList());
     }
 
     @Override

@@ -47,12 +47,11 @@ final class TransactionRequests {
             return TransferBody.of(
                             networkId(required("networkId", request.networkId())),
                             RequestChecks.account(required("sender", request.sender()), addressPrefix),
-                            RequestChecks.inRange("nonce", required("nonce", request.nonce()), 0, Long.MAX_VALUE),
+                            notNegative("nonce", required("nonce", request.nonce())),
                             RequestChecks.account(required("recipient", request.recipient()), addressPrefix),
                             amount(required("amount", request.amount())))
                     .withFee(fee(Objects.requireNonNullElse(request.fee(), 0L)))
-                    .withValidUntil(RequestChecks.inRange(
-                            "validUntil", Objects.requireNonNullElse(request.validUntil(), 0L), 0, Long.MAX_VALUE))
+                    .withValidUntil(notNegative("validUntil", Objects.requireNonNullElse(request.validUntil(), 0L)))
                     .withMemo(Objects.requireNonNullElse(request.memo(), ""))
                     .withSignature(signature(required("signature", request.signature())));
         } catch (MalformedException e) {
@@ -85,6 +84,13 @@ final class TransactionRequests {
     private static <T> T required(String name, @Nullable T value) {
         if (value == null) {
             throw RequestChecks.malformed("the field `" + name + "` is missing");
+        }
+        return value;
+    }
+
+    private static long notNegative(String name, long value) {
+        if (value < 0) {
+            throw ProblemException.malformed("`" + name + "` must not be negative, got " + value);
         }
         return value;
     }

@@ -34,14 +34,14 @@ public class TransactionResource implements TransactionApi {
 
     @Override
     public TransactionView transaction(String text) {
-        TransactionId id = RequestChecks.transactionId(text);
+        TransactionId id = TransactionId.fromHex(text);
         // Query the chain before and after the mempool, to find a transaction that is mined or abandoned in between.
         return mined(id).or(() -> waiting(id)).or(() -> mined(id)).orElseThrow(() -> unknown(id));
     }
 
     @Override
     public TransactionProofView transactionProof(String text) {
-        TransactionId id = RequestChecks.transactionId(text);
+        TransactionId id = TransactionId.fromHex(text);
         TransactionPosition position = chain.position(id)
                 .orElseThrow(() -> mempool.contains(id)
                         ? RequestChecks.notFound("transaction " + id + " is not mined yet, so it has no proof")

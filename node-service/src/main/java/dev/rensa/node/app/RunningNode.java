@@ -46,7 +46,6 @@ final class RunningNode {
             InstantSource clock,
             EventStream stream,
             NodeCounters counters) {
-        SettingsBounds.check(config);
         Genesis genesis = GenesisChoice.of(config);
         NodeIdentity identity = NodeSettings.identity(config);
         PublicKey minerAccount = NodeSettings.minerAccount(config, genesis, identity);

@@ -5,6 +5,7 @@ import dev.rensa.node.peer.NodeKey;
 import dev.rensa.node.peer.PeerEvents;
 import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.Timers;
+import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.time.InstantSource;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
 public final class Lab implements PeerEvents {
 
     /** Maximum number of link faults. It exceeds the number of links of any node. */
-    public static final int MAX_FAULTS = 1_024;
+    public static final int MAX_FAULTS = LinkFaultRequest.MAX_LINKS;
 
     /** Bytes that are held back on all links together. */
     static final long MAX_HELD_BYTES = 32L << 20;

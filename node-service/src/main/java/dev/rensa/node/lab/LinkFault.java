@@ -1,5 +1,7 @@
 package dev.rensa.node.lab;
 
+import dev.rensa.protocol.api.LinkFaultRequest;
+
 /**
  * A fault of the link to one node. The link is either cut, or outgoing messages are delayed, dropped or both. Delay and
  * loss do not affect incoming messages.
@@ -14,7 +16,7 @@ package dev.rensa.node.lab;
 public record LinkFault(boolean cut, int delayMillis, int jitterMillis, int lossPercent, long seed) {
 
     /** Even twice this delay is below the timeout for silent peers. */
-    public static final int MAX_DELAY_MILLIS = 10_000;
+    public static final int MAX_DELAY_MILLIS = LinkFaultRequest.MAX_DELAY_MILLIS;
 
     public static final int MAX_LOSS_PERCENT = 100;
 

@@ -8,6 +8,10 @@ import dev.rensa.protocol.crypto.PublicKey;
  */
 public record NodeKey(PublicKey key) implements Comparable<NodeKey> {
 
+    public static NodeKey fromHex(String hex) {
+        return new NodeKey(PublicKey.fromHex(hex));
+    }
+
     @Override
     public int compareTo(NodeKey other) {
         return key.compareTo(other.key);

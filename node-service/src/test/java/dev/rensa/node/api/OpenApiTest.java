@@ -33,6 +33,7 @@ class OpenApiTest {
     void shouldDescribeEveryCallAndParameter() {
         assertThat(operations()).hasSizeGreaterThan(25).allSatisfy((name, operation) -> {
             assertThat(operation.path("summary").asText()).as(name).isNotBlank();
+            assertThat(operation.path("responses").has("200")).as(name).isTrue();
             assertThat(operation.path("responses").has("503")).as(name).isTrue();
             assertThat(operation.path("parameters"))
                     .allSatisfy(parameter -> assertThat(

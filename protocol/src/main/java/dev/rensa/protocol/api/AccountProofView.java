@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param statePath the 16 sibling hashes from the bucket's root up to the state root
  */
 public record AccountProofView(
-        String address,
+        @Schema(pattern = TextFormats.WRITTEN_ADDRESS) String address,
         long balance,
         long nextNonce,
         long height,

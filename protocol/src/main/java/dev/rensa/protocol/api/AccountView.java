@@ -1,5 +1,7 @@
 package dev.rensa.protocol.api;
 
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
 /**
  * An account at the tip of the canonical chain, and what the mempool would change.
  *
@@ -12,7 +14,7 @@ package dev.rensa.protocol.api;
  * @param block hash of that tip
  */
 public record AccountView(
-        String address,
+        @Schema(pattern = TextFormats.WRITTEN_ADDRESS) String address,
         long balance,
         long nextNonce,
         long pendingBalance,

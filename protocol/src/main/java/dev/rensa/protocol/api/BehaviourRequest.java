@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
-import org.jspecify.annotations.Nullable;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 
 /**
  * The requested behaviour of a validator.
@@ -8,4 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param behaviour {@code honest}, {@code silent} (it neither proposes nor votes) or {@code two-faced} (it proposes two
  *     blocks at a time and votes for both)
  */
-public record BehaviourRequest(@Nullable String behaviour) {}
+public record BehaviourRequest(
+        @NotNull @Pattern(regexp = "honest|silent|two-faced")
+        String behaviour) {}

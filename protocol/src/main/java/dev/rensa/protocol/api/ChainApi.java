@@ -1,5 +1,10 @@
 package dev.rensa.protocol.api;
 
+import dev.rensa.protocol.api.NodeParameters.BlockName;
+import dev.rensa.protocol.api.NodeParameters.FirstHeight;
+import dev.rensa.protocol.api.NodeParameters.PageSize;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -7,6 +12,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** The chain of a node: blocks, headers and branches. */
@@ -14,52 +21,59 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public interface ChainApi {
 
-    /**
-     * A page of the canonical chain in ascending height.
-     *
-     * @param from lowest height of the page; without it the newest page
-     * @param limit 1 to 100 blocks; a page also ends when it holds 5,000 transactions
-     */
+    /** A page also ends when it holds 5,000 transactions. */
     @GET
     @Path("chain")
-    ChainPage chain(@QueryParam("from") @Nullable Long from, @QueryParam("limit") @DefaultValue("20") int limit);
+    @Operation(summary = "A page of the canonical chain, ascending; without `from` the newest one")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    ChainPage chain(
+            @QueryParam("from") @Min(0) @FirstHeight @Nullable Long from,
+            @QueryParam("limit") @DefaultValue("20") @Min(1) @Max(100) @PageSize int limit);
 
     /**
-     * Blocks of the canonical chain in their canonical bytes, one after another in ascending height: how a whole chain
-     * is read fast. Each is the parent of the next, also when the chain is reorganised meanwhile.
-     *
-     * @param from lowest height; above the tip the answer is 404
-     * @param limit 1 to 1,000 blocks; a page also ends with the block that takes it beyond 4 MiB
+     * Each block is the parent of the next, also when the chain is reorganised meanwhile. A page also ends at 4 MiB.
+     * Above the tip the answer is 404.
      */
     @GET
     @Path("chain/raw")
     @Produces(NodeApi.PACKED)
+    @Operation(summary = "A page of the canonical chain as packed blocks, starting at a height")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
     byte[] rawChain(
-            @QueryParam("from") @DefaultValue("0") long from, @QueryParam("limit") @DefaultValue("100") int limit);
+            @QueryParam("from") @Min(0) @FirstHeight @DefaultValue("0") long from,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(1_000) @PageSize int limit);
 
-    /**
-     * A page of the canonical chain's headers in ascending height, without bodies.
-     *
-     * @param from lowest height of the page; without it the newest page
-     * @param limit 1 to 2,000 headers
-     */
     @GET
     @Path("headers")
-    HeadersPage headers(@QueryParam("from") @Nullable Long from, @QueryParam("limit") @DefaultValue("100") int limit);
+    @Operation(summary = "A page of the canonical chain's headers, without bodies")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    HeadersPage headers(
+            @QueryParam("from") @Min(0) @FirstHeight @Nullable Long from,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(2_000) @PageSize int limit);
 
-    /** A block, on the canonical chain or not, by its hash, its canonical height, or {@code tip}. */
+    /** The block need not be on the canonical chain. */
     @GET
     @Path("blocks/{block}")
-    BlockView block(@PathParam("block") String block);
+    @Operation(summary = "A block by hash, height or `tip`")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    BlockView block(@PathParam("block") @BlockName String block);
 
-    /** The canonical bytes of a block: header, u32 count, transactions. */
+    /** Header, u32 count, transactions. */
     @GET
     @Path("blocks/{block}/raw")
     @Produces(NodeApi.PACKED)
-    byte[] rawBlock(@PathParam("block") String block);
+    @Operation(summary = "The canonical bytes of a block")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    byte[] rawBlock(@PathParam("block") @BlockName String block);
 
-    /** Tips of all branches known, the canonical one first. */
+    /** The canonical branch comes first. */
     @GET
     @Path("forks")
+    @Operation(summary = "Tips of all known branches")
     ForksView forks();
 }

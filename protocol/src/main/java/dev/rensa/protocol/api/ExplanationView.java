@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ExplanationView(
         String id,
+
+        @Schema(pattern = "mined|pending|queued|gone|refused|unknown")
         String state,
+
         String code,
         String summary,
         long height,

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * Fee estimates based on this node's mempool and newest blocks. Future arrivals are not predicted.
@@ -22,5 +23,10 @@ public record FeesView(long height, long minimumFee, List<FeeEstimateView> estim
      *     {@code recent-blocks} (as many blocks recently were full) or {@code entry} (the mempool is full and takes
      *     nothing cheaper)
      */
-    public record FeeEstimateView(String urgency, int blocks, long feePerKib, long transferFee, String basis) {}
+    public record FeeEstimateView(
+            @Schema(pattern = "next|soon|relaxed") String urgency,
+            int blocks,
+            long feePerKib,
+            long transferFee,
+            String basis) {}
 }

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * Tips of all known branches.
@@ -18,5 +19,14 @@ public record ForksView(List<ForkView> forks) {
      * @param forkHeight height of the last block it shares with the canonical chain
      * @param length blocks after that one
      */
-    public record ForkView(String tip, long height, String work, String state, long forkHeight, long length) {}
+    public record ForkView(
+            String tip,
+            long height,
+            String work,
+
+            @Schema(pattern = "canonical|valid|headers-only|invalid")
+            String state,
+
+            long forkHeight,
+            long length) {}
 }

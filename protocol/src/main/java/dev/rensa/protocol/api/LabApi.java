@@ -1,5 +1,8 @@
 package dev.rensa.protocol.api;
 
+import dev.rensa.protocol.api.NodeParameters.HexKey;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -9,40 +12,53 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Injects faults into the links of a node. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface LabApi {
 
-    /** Whether the lab is enabled, and its active faults. */
     @GET
     @Path("lab")
+    @Operation(summary = "Whether the lab is enabled, and its active faults")
     LabView lab();
 
-    /** Sets a fault on the link to one node, replacing any earlier fault. An administrative call. */
+    /** Replaces any earlier fault. */
     @Administrative
     @PUT
     @Path("lab/links/{nodeKey}")
     @Consumes(MediaType.APPLICATION_JSON)
-    CompletionStage<LabView> disturbLink(@PathParam("nodeKey") String nodeKey, LinkFaultRequest fault);
+    @Operation(summary = "Cut the link to one node, or add delay or loss to it (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409")
+    CompletionStage<LabView> disturbLink(
+            @PathParam("nodeKey") @HexKey String nodeKey, @NotNull @Valid LinkFaultRequest body);
 
-    /** The same for many links at once. An administrative call. */
     @Administrative
     @PUT
     @Path("lab/links")
     @Consumes(MediaType.APPLICATION_JSON)
-    CompletionStage<LabView> disturbLinks(LinkFaultRequest fault);
+    @Operation(summary = "Cut several links, or add delay or loss to them (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409")
+    CompletionStage<LabView> disturbLinks(@NotNull @Valid LinkFaultRequest body);
 
-    /** Heals the link to one node; does nothing if it has no fault. An administrative call. */
+    /** Does nothing if the link has no fault. */
     @Administrative
     @DELETE
     @Path("lab/links/{nodeKey}")
-    CompletionStage<LabView> healLink(@PathParam("nodeKey") String nodeKey);
+    @Operation(summary = "Heal the link to one node (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409")
+    CompletionStage<LabView> healLink(@PathParam("nodeKey") @HexKey String nodeKey);
 
-    /** Heals all links. An administrative call. */
     @Administrative
     @DELETE
     @Path("lab/links")
+    @Operation(summary = "Heal all links (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409")
     CompletionStage<LabView> healLinks();
 }

@@ -2,6 +2,7 @@ package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record LabView(
         boolean enabled,
         List<LinkFaultView> links,
-        @Nullable String behaviour) {
+
+        @Schema(pattern = "honest|silent|two-faced") @Nullable
+        String behaviour) {
 
     /**
      * One disturbed link. Delay and loss apply only to the messages that this node sends.

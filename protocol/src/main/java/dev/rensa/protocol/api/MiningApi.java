@@ -1,5 +1,8 @@
 package dev.rensa.protocol.api;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -7,6 +10,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** The miner of a node. */
@@ -14,26 +21,34 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public interface MiningApi {
 
-    /** Mines blocks at once, in every mode and without regard to the hash cap. An administrative call. */
+    /** Works in every mode and without regard to the hash cap. */
     @Administrative
     @POST
     @Path("mine")
     @Consumes(MediaType.APPLICATION_JSON)
-    CompletionStage<MinedView> mine(@Nullable MineRequest request);
+    @Operation(summary = "Mine blocks now (administrative)")
+    @RequestBody(required = false)
+    CompletionStage<MinedView> mine(@Valid @Nullable MineRequest body);
 
-    /** Lets the miner run. An administrative call. */
     @Administrative
     @POST
     @Path("mining/start")
+    @Operation(summary = "Start the miner (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409")
     MiningView startMining();
 
-    /**
-     * Stops the miner. An administrative call.
-     *
-     * @param forSeconds time after which a miner that was running resumes, 1 to 86,400; never when left out
-     */
     @Administrative
     @POST
     @Path("mining/stop")
-    MiningView stopMining(@QueryParam("forSeconds") @Nullable Long forSeconds);
+    @Operation(summary = "Stop the miner (administrative)")
+    MiningView stopMining(
+            @QueryParam("forSeconds")
+                    @Min(1)
+                    @Max(LinkFaultRequest.MAX_SECONDS)
+                    @Schema(
+                            description = "Seconds until mining resumes automatically; by default it stays stopped",
+                            examples = "900")
+                    @Nullable
+                    Long forSeconds);
 }

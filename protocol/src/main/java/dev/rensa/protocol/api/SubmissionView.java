@@ -2,6 +2,7 @@ package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SubmissionView(
         String id,
-        String state,
+        @Schema(pattern = "pending|queued|known") String state,
         @Nullable Long missingNonce,
         @Nullable DryRunView dryRun) {
 

@@ -1,30 +1,37 @@
 package dev.rensa.protocol.api;
 
+import dev.rensa.protocol.api.NodeParameters.HexId;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Transactions that a node knows, mined or waiting. */
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface TransactionApi {
 
-    /** A transaction, mined or in the mempool. */
     @GET
     @Path("transactions/{id}")
-    TransactionView transaction(@PathParam("id") String id);
+    @Operation(summary = "A transaction, mined or waiting")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    TransactionView transaction(@PathParam("id") @HexId String id);
 
-    /** Proof that a mined transaction is in a block, checkable with the block's header alone. */
     @GET
     @Path("transactions/{id}/proof")
-    TransactionProofView transactionProof(@PathParam("id") String id);
+    @Operation(summary = "A Merkle proof that a block contains a transaction; verifying it needs only the header")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    TransactionProofView transactionProof(@PathParam("id") @HexId String id);
 
-    /**
-     * Why a transaction is not mined yet, or where it is; also of one that left the mempool recently or is not known.
-     */
     @GET
     @Path("explain/transactions/{id}")
-    ExplanationView explainTransaction(@PathParam("id") String id);
+    @Operation(
+            summary = "Why a transaction is not mined yet: its position by fee, what it waits for, or why it "
+                    + "left the mempool")
+    ExplanationView explainTransaction(@PathParam("id") @HexId String id);
 }

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.HexFormat;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields. The
  * additional fields of a {@link TransactionView} are ignored, so one node's response can be submitted to another.
+ *
+ * <p>It has no constraints: the node checks it while it builds the transaction, because submission must be cheap.
  *
  * @param raw canonical bytes in hexadecimal; then nothing else is given
  * @param networkId first four bytes of block 0's hash, eight hexadecimal digits
@@ -20,12 +23,17 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonIgnoreProperties({"id", "size", "state", "block", "height", "index", "confirmations", "missingNonce", "final"})
 public record TransactionRequest(
-        @Nullable String raw,
-        @Nullable String networkId,
-        @Nullable String sender,
+        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$") @Nullable
+        String raw,
+
+        @Schema(pattern = "^[0-9a-fA-F]{8}$") @Nullable String networkId,
+        @Schema(pattern = TextFormats.ADDRESS) @Nullable String sender,
         @Nullable Long nonce,
-        @Nullable String recipient,
-        @Nullable Long amount,
+        @Schema(pattern = TextFormats.ADDRESS) @Nullable String recipient,
+
+        @Schema(minimum = "1", maximum = "" + Long.MAX_VALUE) @Nullable
+        Long amount,
+
         @Nullable Long fee,
         @Nullable Long validUntil,
         @Nullable String memo,

@@ -7,6 +7,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.HexFormat;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public record TransactionView(
         String memo,
         String signature,
         int size,
-        String state,
+        @Schema(pattern = "mined|pending|queued|abandoned") String state,
         @Nullable String block,
         @Nullable Long height,
         @Nullable Integer index,

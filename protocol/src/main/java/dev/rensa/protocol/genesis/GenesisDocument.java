@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public record GenesisDocument(
         long timestampMillis,
         String easiestTargetBits,
         String initialTargetBits,
-        String retargeting,
+        @Schema(pattern = "none|asert") String retargeting,
         long spacingMillis,
         long halfLifeMillis,
         long subsidy,
@@ -48,7 +49,11 @@ public record GenesisDocument(
     public static final Duration MAX_AHEAD = Duration.ofDays(7);
 
     /** A first balance: an address and an amount in mon. */
-    public record AddressAllocation(String address, long amount) {}
+    public record AddressAllocation(
+            @Schema(pattern = "^[a-z]{1,16}1[ac-hj-np-z02-9]{59}$")
+            String address,
+
+            long amount) {}
 
     /**
      * The rules of validators. Only quorum networks have them.

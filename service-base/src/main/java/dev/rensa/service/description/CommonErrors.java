@@ -12,7 +12,9 @@ public final class CommonErrors {
     public static APIResponse add(Operation operation, int status, String description) {
         String code = Integer.toString(status);
         APIResponse response = operation.getResponses().getAPIResponse(code);
-        if (response == null || response.getDescription().matches("Not [A-Z]\\w+|Bad Request")) {
+        if (response == null
+                || response.getDescription() == null
+                || response.getDescription().matches("Not [A-Z]\\w+|Bad Request")) {
             response = OASFactory.createAPIResponse().description(description);
             operation.getResponses().addAPIResponse(code, response);
         }

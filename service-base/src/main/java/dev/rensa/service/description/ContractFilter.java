@@ -165,7 +165,7 @@ public final class ContractFilter implements OASFilter {
     }
 
     /** Enumerations are handled separately, because the document writer omits null from them. */
-    private static Schema orNull(Schema property) {
+    public static Schema orNull(Schema property) {
         if (property.getRef() != null || property.getType() == null || property.getEnumeration() != null) {
             return OASFactory.createSchema()
                     .addOneOf(property)

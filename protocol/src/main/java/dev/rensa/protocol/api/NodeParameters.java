@@ -1,0 +1,70 @@
+package dev.rensa.protocol.api;
+
+import jakarta.validation.Constraint;
+import jakarta.validation.Payload;
+import jakarta.validation.constraints.Pattern;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** The parameters that several calls of a node have. */
+public final class NodeParameters {
+    private static final String SOME_ID = "5f0a3c1d9be27746f0c2aa5d1d6b8f3e4c9a7b20e1f4d3c2b1a09f8e7d6c5b4a";
+
+    private NodeParameters() {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Maximum number of entries in the page", examples = "20")
+    @interface PageSize {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Lowest height of the page; by default the newest page is returned", examples = "0")
+    @interface FirstHeight {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Hash, canonical height, or `tip`",
+            pattern = "^(tip|[0-9]{1,18}|[0-9a-fA-F]{64})$",
+            examples = "tip")
+    @interface BlockName {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "An account's address", pattern = TextFormats.ADDRESS, examples = TextFormats.EXAMPLE_ADDRESS)
+    @interface AccountAddress {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Vote even if the change could stop the network", examples = "false")
+    @interface Force {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "Only check the transaction and report the result; it is not added to the mempool",
+            examples = "true")
+    @interface DryRun {}
+
+    /** The id of a transaction. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Constraint(validatedBy = {})
+    @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
+    @Schema(description = "A transaction's id, 64 hexadecimal digits", examples = SOME_ID)
+    public @interface HexId {
+        String message() default "";
+
+        Class<?>[] groups() default {};
+
+        Class<? extends Payload>[] payload() default {};
+    }
+
+    /** The key of a node. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Constraint(validatedBy = {})
+    @Pattern(regexp = TextFormats.HASH, message = TextFormats.HASH_EXPECTED)
+    @Schema(description = "A node's key, 64 hexadecimal digits: `nodeKey` of its status", examples = SOME_ID)
+    public @interface HexKey {
+        String message() default "";
+
+        Class<?>[] groups() default {};
+
+        Class<? extends Payload>[] payload() default {};
+    }
+}
