@@ -61,7 +61,6 @@
         <picocss.version>2.1.1</picocss.version>
         <playwright.version>1.62.0</playwright.version>
         <rocksdb.version>11.8.1</rocksdb.version>
-        <jdbi.version>3.55.0</jdbi.version>
         <secp256k1.version>0.23.0</secp256k1.version>
         <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
         <web3j.version>4.13.0</web3j.version>
@@ -196,11 +195,6 @@
                 <groupId>org.dhatim</groupId>
                 <artifactId>fastexcel-reader</artifactId>
                 <version>${fastexcel.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.jdbi</groupId>
-                <artifactId>jdbi3-core</artifactId>
-                <version>${jdbi.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.zxing</groupId>

@@ -2,8 +2,8 @@ package dev.rensa.explorer.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -97,7 +97,7 @@ public final class ProblemMapper {
 
     /** Maps failures of the explorer's database. */
     @ServerExceptionMapper
-    public Response failed(IndexStoreException failed) {
+    public Response failed(DatabaseException failed) {
         LOG.error("A request could not be answered", failed);
         return answer(Problem.of(
                 UNAVAILABLE, "index-unavailable", "The explorer's database does not answer; its log says why."));

@@ -3,11 +3,11 @@ package dev.rensa.explorer.app;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexProgress;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.Agreement;
 import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.service.database.DatabaseException;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import java.time.Instant;
@@ -87,7 +87,7 @@ class Health {
                             progress.state().name().toLowerCase(Locale.ROOT).replace('_', '-'))
                     .withData("detail", progress.detail())
                     .build();
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             return answer.down()
                     .withData("detail", String.valueOf(e.getMessage()))
                     .build();

@@ -2,8 +2,8 @@ package dev.rensa.explorer.app;
 
 import dev.rensa.explorer.api.LiveNetwork;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.service.database.DatabaseException;
 import jakarta.inject.Singleton;
 import org.jboss.logging.Logger;
 
@@ -42,7 +42,7 @@ class HistoryKeeper {
         try {
             work.run();
             failing = false;
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             if (!failing) {
                 LOG.error("Could not store the history. Events are buffered until the buffer is full", e);
                 failing = true;

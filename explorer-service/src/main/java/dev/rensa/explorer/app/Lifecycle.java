@@ -1,12 +1,12 @@
 package dev.rensa.explorer.app;
 
 import dev.rensa.explorer.api.LiveEvents;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.lab.LabOrders;
 import dev.rensa.explorer.lab.StoryBook;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.traffic.SampleTraffic;
+import dev.rensa.service.database.DatabaseException;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -100,7 +100,7 @@ class Lifecycle {
     private void giveUpLease() {
         try {
             lease.get().giveUp();
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             LOG.warnf("Could not release the index lease, which will expire: %s", e.getMessage());
         }
     }

@@ -9,12 +9,10 @@ import dev.rensa.explorer.api.PropagationEvents;
 import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.index.AccountHistory;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.ChainStore;
 import dev.rensa.explorer.index.IndexCursor;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.lab.LabOrders;
 import dev.rensa.explorer.lab.RestLabNode;
 import dev.rensa.explorer.lab.StoryBook;
@@ -27,12 +25,7 @@ import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.explorer.observe.RestNodeClient;
 import dev.rensa.explorer.passport.PassportBook;
 import dev.rensa.explorer.quorum.ValidatorBook;
-import dev.rensa.explorer.store.Database;
-import dev.rensa.explorer.store.SqlAccountHistory;
-import dev.rensa.explorer.store.SqlChainQueries;
-import dev.rensa.explorer.store.SqlChainStore;
-import dev.rensa.explorer.store.SqlHistoryStore;
-import dev.rensa.explorer.store.SqlReorganisationStore;
+import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.tree.Reorganisation;
@@ -41,6 +34,9 @@ import dev.rensa.explorer.tree.ReorganisationWatch;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DataDirectory;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeSources;
@@ -91,10 +87,10 @@ class Wiring {
     @Produces
     @Singleton
     DataDirectory dataDirectory(ExplorerConfig config) {
-        return new DataDirectory(config.dataDir());
+        return new DataDirectory(config.dataDir(), "explorer");
     }
 
-    void giveBack(@Disposes DataDirectory dataDirectory) {
+    void close(@Disposes DataDirectory dataDirectory) {
         dataDirectory.close();
     }
 
@@ -111,15 +107,16 @@ class Wiring {
         if (config.postgresql().enabled()) {
             String remedy = "empty the database " + config.postgresql().url()
                     + ", or name an empty one with rensa.explorer.postgresql.url";
-            PatientMigration.run(postgresqlSchema.get(), postgresql.get(), schema -> Schema.migrate(schema, remedy));
-            return new Database(PoolerCheck.install(postgresql.get()));
+            PatientMigration.run(
+                    postgresqlSchema.get(), postgresql.get(), schema -> ExplorerDatabase.migrate(schema, remedy));
+            return new ExplorerDatabase(PoolerCheck.install(postgresql.get()));
         }
-        dataDirectory.take();
-        Schema.migrate(
+        dataDirectory.lock();
+        ExplorerDatabase.migrate(
                 sqliteSchema,
-                "delete explorer.db, explorer.db-wal and explorer.db-shm in " + dataDirectory
+                "delete explorer.db, explorer.db-wal and explorer.db-shm in " + dataDirectory.path()
                         + ", or name another directory with rensa.explorer.data-dir");
-        return new Database(sqlite);
+        return new ExplorerDatabase(sqlite);
     }
 
     @Produces
@@ -130,30 +127,6 @@ class Wiring {
                     + " s: the lease must outlast normal pauses of the process");
         }
         return new WriterLease(database, config.lease(), System::nanoTime);
-    }
-
-    @Produces
-    @Singleton
-    ChainQueries queries(Database database) {
-        return new SqlChainQueries(database);
-    }
-
-    @Produces
-    @Singleton
-    AccountHistory accountHistory(Database database) {
-        return new SqlAccountHistory(database);
-    }
-
-    @Produces
-    @Singleton
-    ChainStore store(Database database, ChainQueries queries, WriterLease lease) {
-        return new SqlChainStore(database, queries, lease);
-    }
-
-    @Produces
-    @Singleton
-    ReorganisationStore reorganisations(Database database) {
-        return new SqlReorganisationStore(database);
     }
 
     @Produces
@@ -216,12 +189,6 @@ class Wiring {
 
     @Produces
     @Singleton
-    HistoryStore history(Database database, WriterLease lease) {
-        return new SqlHistoryStore(database, lease);
-    }
-
-    @Produces
-    @Singleton
     Recorder recorder(
             ExplorerConfig config,
             HistoryStore history,
@@ -275,7 +242,7 @@ class Wiring {
         try {
             return history.blocks(
                     network, Math.max(0, height - REMEMBERED_HEIGHTS), height + REMEMBERED_HEIGHTS, MAX_REMEMBERED);
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             LOG.error("Could not read the stored history of blocks", e);
             return List.of();
         }
@@ -362,7 +329,7 @@ class Wiring {
         live.reorganised(change);
         try {
             store.add(change);
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             LOG.errorf(e, "A reorganisation of %s could not be recorded", change.node());
         }
     }

@@ -1,11 +1,12 @@
 package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What has happened to an account: transactions and rewards. From any thread; all methods throw {@link IndexStoreException}
+ * What has happened to an account: transactions and rewards. From any thread; all methods throw {@link DatabaseException}
  * when the database fails.
  */
 public interface AccountHistory {

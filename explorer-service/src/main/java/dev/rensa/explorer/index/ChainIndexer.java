@@ -10,6 +10,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.work.Work;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeTroubleException;
 import java.util.ArrayList;
@@ -77,12 +78,12 @@ public final class ChainIndexer {
      * Takes one step towards the best chain.
      *
      * @return whether there is more to do at once
-     * @throws IndexStoreException if the database fails; the next step tries again
+     * @throws DatabaseException if the database fails; the next step tries again
      */
     public boolean step() {
         try {
             return stepWithBestNode();
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             tell(State.FAILED, progress.height(), progress.targetHeight(), String.valueOf(e.getMessage()));
             throw e;
         }

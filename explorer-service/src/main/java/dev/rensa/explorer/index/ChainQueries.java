@@ -3,13 +3,14 @@ package dev.rensa.explorer.index;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What can be asked of the index, from any thread. Every list is bounded by the limit that the caller names. All methods
- * throw {@link IndexStoreException} when the database fails.
+ * throw {@link DatabaseException} when the database fails.
  */
 public interface ChainQueries {
 

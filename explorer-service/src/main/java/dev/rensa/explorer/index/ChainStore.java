@@ -3,12 +3,13 @@ package dev.rensa.explorer.index;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.work.Work;
+import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Where the index writes. Each change is one transaction: after a kill either all of it is there or nothing. Written by
- * one thread. All methods throw {@link IndexStoreException} when the database fails.
+ * one thread. All methods throw {@link DatabaseException} when the database fails.
  */
 public interface ChainStore {
 

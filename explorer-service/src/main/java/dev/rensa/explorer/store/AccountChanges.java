@@ -3,9 +3,9 @@ package dev.rensa.explorer.store;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.transaction.Transaction;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,33 +98,24 @@ final class AccountChanges {
         account[high + 1] += WideSum.low(amount);
     }
 
-    void add(Connection connection) throws SQLException {
-        write(connection, 1);
+    void add(Sql sql) throws SQLException {
+        write(sql, 1);
     }
 
-    void takeBack(Connection connection) throws SQLException {
-        write(connection, -1);
-        try (PreparedStatement forget = connection.prepareStatement(FORGET_UNTOUCHED)) {
-            for (PublicKey key : changes.keySet()) {
-                forget.setBytes(1, key.toBytes());
-                forget.addBatch();
-            }
-            forget.executeBatch();
-        }
+    void takeBack(Sql sql) throws SQLException {
+        write(sql, -1);
+        sql.batch(FORGET_UNTOUCHED, changes.keySet(), key -> Sql.values(key.toBytes()));
     }
 
-    private void write(Connection connection, int sign) throws SQLException {
-        try (PreparedStatement add = connection.prepareStatement(ADD)) {
-            for (Map.Entry<PublicKey, long[]> change : changes.entrySet()) {
-                add.setBytes(1, change.getKey().toBytes());
-                int next = 2;
-                for (long sum : change.getValue()) {
-                    add.setLong(next++, sign * sum);
-                }
-                add.addBatch();
-            }
-            add.executeBatch();
-        }
+    private void write(Sql sql, int sign) throws SQLException {
+        sql.batch(
+                ADD,
+                changes.entrySet(),
+                change -> Sql.values(
+                        change.getKey().toBytes(),
+                        Arrays.stream(change.getValue())
+                                .mapToObj(sum -> sign * sum)
+                                .toList()));
     }
 
     private long[] of(PublicKey key) {

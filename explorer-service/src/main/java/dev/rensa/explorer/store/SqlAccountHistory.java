@@ -8,8 +8,9 @@ import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.service.database.Query;
-import java.sql.Connection;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Merges an account's transactions and rewards by their place on the chain. */
+@Singleton
 public final class SqlAccountHistory implements AccountHistory {
 
     private static final String REWARDS = "SELECT " + Rows.BLOCK_COLUMNS
@@ -33,7 +35,7 @@ public final class SqlAccountHistory implements AccountHistory {
 
     @Override
     public Page page(PublicKey key, long before, int limit) {
-        List<Placed> placed = database.read(connection -> entries(connection, key, before, limit));
+        List<Placed> placed = database.snapshot(sql -> entries(sql, key, before, limit));
         return new Page(
                 placed.stream().map(Placed::entry).toList(),
                 placed.isEmpty() ? END : placed.getLast().place());
@@ -41,19 +43,14 @@ public final class SqlAccountHistory implements AccountHistory {
 
     @Override
     public Optional<Account> account(PublicKey key, int limit) {
-        return database.read(connection -> {
+        return database.snapshot(sql -> {
             // This comes first, in the same order as in a rebuild.
-            List<Long> height =
-                    Query.run(connection, "SELECT height FROM index_cursor", _ -> {}, row -> row.getLong("height"));
-            List<IndexedAccount> found = Query.run(
-                    connection,
-                    "SELECT * FROM account WHERE key = ?",
-                    statement -> statement.setBytes(1, key.toBytes()),
-                    Rows::account);
+            List<Long> height = sql.query("SELECT height FROM index_cursor", row -> row.getLong("height"));
+            List<IndexedAccount> found = sql.query("SELECT * FROM account WHERE key = ?", Rows::account, key.toBytes());
             if (height.isEmpty() || found.isEmpty()) {
                 return Optional.empty();
             }
-            List<AccountEntry> entries = entries(connection, key, END, limit + 1).stream()
+            List<AccountEntry> entries = entries(sql, key, END, limit + 1).stream()
                     .map(Placed::entry)
                     .toList();
             return Optional.of(new Account(
@@ -64,32 +61,27 @@ public final class SqlAccountHistory implements AccountHistory {
         });
     }
 
-    private static List<Placed> entries(Connection connection, PublicKey key, long before, int limit)
-            throws SQLException {
+    private static List<Placed> entries(Sql sql, PublicKey key, long before, int limit) throws SQLException {
         List<Placed> entries = new ArrayList<>();
-        for (IndexedTransaction mined : SqlChainQueries.transactionsOf(connection, key, before, limit)) {
+        for (IndexedTransaction mined : SqlChainQueries.transactionsOf(sql, key, before, limit)) {
             entries.add(new Placed(Place.of(mined.height(), mined.position()), new Transfer(mined)));
         }
-        entries.addAll(rewards(connection, key, before, limit));
+        entries.addAll(rewards(sql, key, before, limit));
         return entries.stream()
                 .sorted(Comparator.comparingLong(Placed::place).reversed())
                 .limit(limit)
                 .toList();
     }
 
-    private static List<Placed> rewards(Connection connection, PublicKey key, long before, int limit)
-            throws SQLException {
-        return Query.run(
-                connection,
+    private static List<Placed> rewards(Sql sql, PublicKey key, long before, int limit) throws SQLException {
+        return sql.query(
                 REWARDS,
-                statement -> {
-                    statement.setBytes(1, key.toBytes());
-                    statement.setLong(2, before == END ? END : Place.height(before));
-                    statement.setInt(3, limit);
-                },
                 row -> {
                     IndexedBlock block = Rows.block(row);
                     return new Placed(Place.ofReward(block.height()), new Reward(block, row.getLong("reward")));
-                });
+                },
+                key.toBytes(),
+                before == END ? END : Place.height(before),
+                limit);
     }
 }

@@ -13,8 +13,9 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
-import dev.rensa.service.database.Query;
-import java.sql.Connection;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of the index, in SQL that works on SQLite and PostgreSQL. */
+@Singleton
 public final class SqlChainQueries implements ChainQueries {
 
     private static final String BLOCKS = "SELECT " + Rows.BLOCK_COLUMNS + " FROM block ";
@@ -68,28 +70,27 @@ public final class SqlChainQueries implements ChainQueries {
     @Override
     public Optional<IndexCursor> cursor() {
         Optional<ReadGenesis> known = genesis();
-        return known.flatMap(read -> database.queryOne(
+        return known.flatMap(read -> database.first(
                 "SELECT height, hash, work FROM index_cursor WHERE network = ?",
-                statement -> statement.setBytes(1, read.network().toBytes()),
                 row -> new IndexCursor(
                         read.network(),
                         read.genesis(),
                         row.getLong("height"),
                         BlockHash.of(row.getBytes("hash")),
-                        Work.fromBytes(row.getBytes("work")))));
+                        Work.fromBytes(row.getBytes("work"))),
+                read.network().toBytes()));
     }
 
     /** A genesis may name a million allocations; it is read again only when the network is another one. */
     private Optional<ReadGenesis> genesis() {
-        Optional<BlockHash> network = database.queryOne(
-                "SELECT network FROM index_cursor", _ -> {}, row -> BlockHash.of(row.getBytes("network")));
+        Optional<BlockHash> network =
+                database.first("SELECT network FROM index_cursor", row -> BlockHash.of(row.getBytes("network")));
         ReadGenesis last = readGenesis;
         if (last != null && network.isPresent() && network.get().equals(last.network())) {
             return Optional.of(last);
         }
-        Optional<ReadGenesis> read = database.queryOne(
+        Optional<ReadGenesis> read = database.first(
                 "SELECT network, genesis FROM index_cursor",
-                _ -> {},
                 row -> new ReadGenesis(
                         BlockHash.of(row.getBytes("network")), GenesisDocument.parse(row.getString("genesis"))));
         read.ifPresent(genesis -> readGenesis = genesis);
@@ -98,34 +99,23 @@ public final class SqlChainQueries implements ChainQueries {
 
     @Override
     public Optional<IndexedBlock> block(BlockHash hash) {
-        return database.queryOne(
-                BLOCKS + "WHERE hash = ?", statement -> statement.setBytes(1, hash.toBytes()), Rows::block);
+        return database.first(BLOCKS + "WHERE hash = ?", Rows::block, hash.toBytes());
     }
 
     @Override
     public Optional<IndexedBlock> blockAt(long height) {
-        return database.queryOne(BLOCKS + "WHERE height = ?", statement -> statement.setLong(1, height), Rows::block);
+        return database.first(BLOCKS + "WHERE height = ?", Rows::block, height);
     }
 
     @Override
     public List<IndexedBlock> blocksDown(long fromHeight, int limit) {
         return database.query(
-                BLOCKS + "WHERE height <= ? ORDER BY height DESC LIMIT ?",
-                statement -> {
-                    statement.setLong(1, fromHeight);
-                    statement.setInt(2, limit);
-                },
-                Rows::block);
+                BLOCKS + "WHERE height <= ? ORDER BY height DESC LIMIT ?", Rows::block, fromHeight, limit);
     }
 
     @Override
     public Optional<IndexedTransaction> transaction(TransactionId id) {
-        return database
-                .query(
-                        TRANSACTIONS + "WHERE t.id_order = ?",
-                        statement -> statement.setLong(1, Rows.order(id)),
-                        Rows::transaction)
-                .stream()
+        return database.query(TRANSACTIONS + "WHERE t.id_order = ?", Rows::transaction, Rows.order(id)).stream()
                 .filter(found -> found.transaction().id().equals(id))
                 .findFirst();
     }
@@ -134,87 +124,56 @@ public final class SqlChainQueries implements ChainQueries {
     public List<IndexedTransaction> transactionsIn(long height, int fromPosition, int limit) {
         return database.query(
                 TRANSACTIONS + "WHERE t.place >= ? AND t.place < ? ORDER BY t.place LIMIT ?",
-                statement -> {
-                    statement.setLong(1, Place.of(height, fromPosition));
-                    statement.setLong(2, Place.of(height + 1, 0));
-                    statement.setInt(3, limit);
-                },
-                Rows::transaction);
+                Rows::transaction,
+                Place.of(height, fromPosition),
+                Place.of(height + 1, 0),
+                limit);
     }
 
     @Override
     public List<IndexedTransaction> latestTransactions(int limit) {
-        return database.query(
-                TRANSACTIONS + "ORDER BY t.place DESC LIMIT ?",
-                statement -> statement.setInt(1, limit),
-                Rows::transaction);
+        return database.query(TRANSACTIONS + "ORDER BY t.place DESC LIMIT ?", Rows::transaction, limit);
     }
 
     @Override
     public Optional<IndexedAccount> account(PublicKey key) {
-        return database.queryOne(
-                "SELECT * FROM account WHERE key = ?",
-                statement -> statement.setBytes(1, key.toBytes()),
-                Rows::account);
+        return database.first("SELECT * FROM account WHERE key = ?", Rows::account, key.toBytes());
     }
 
     @Override
     public List<IndexedTransaction> transactionsOf(PublicKey key, @Nullable IndexedTransaction after, int limit) {
         long below = after == null ? Long.MAX_VALUE : Place.of(after.height(), after.position());
-        return database.read(connection -> transactionsOf(connection, key, below, limit));
+        return database.snapshot(sql -> transactionsOf(sql, key, below, limit));
     }
 
-    static List<IndexedTransaction> transactionsOf(Connection connection, PublicKey key, long below, int limit)
-            throws SQLException {
-        return Query.run(
-                connection,
-                HISTORY,
-                statement -> {
-                    int next = 1;
-                    for (int side = 0; side < 2; side++) {
-                        statement.setBytes(next++, Rows.prefix(key));
-                        statement.setLong(next++, below);
-                        statement.setBytes(next++, key.toBytes());
-                        statement.setInt(next++, limit);
-                    }
-                    statement.setInt(next, limit);
-                },
-                Rows::transaction);
+    static List<IndexedTransaction> transactionsOf(Sql sql, PublicKey key, long below, int limit) throws SQLException {
+        List<Object> side = List.of(Rows.prefix(key), below, key.toBytes(), limit);
+        return sql.query(HISTORY, Rows::transaction, side, side, limit);
     }
 
     @Override
     public List<IndexedBlock> blocksMinedBy(PublicKey key, long belowHeight, int limit) {
         return database.query(
                 BLOCKS + "WHERE miner = ? AND height > 0 AND height < ? ORDER BY height DESC LIMIT ?",
-                statement -> {
-                    statement.setBytes(1, key.toBytes());
-                    statement.setLong(2, belowHeight);
-                    statement.setInt(3, limit);
-                },
-                Rows::block);
+                Rows::block,
+                key.toBytes(),
+                belowHeight,
+                limit);
     }
 
     @Override
     public List<IndexedMiner> miners(long fromHeight, int limit) {
-        return database.query(
-                MINERS,
-                statement -> {
-                    statement.setLong(1, fromHeight);
-                    statement.setInt(2, limit);
-                },
-                Rows::miner);
+        return database.query(MINERS, Rows::miner, fromHeight, limit);
     }
 
     @Override
     public List<IndexedBlock> blocksByPrefix(String hexPrefix, int limit) {
         return database.query(
                 BLOCKS + "WHERE hash BETWEEN ? AND ? ORDER BY hash LIMIT ?",
-                statement -> {
-                    statement.setBytes(1, bytes(hexPrefix, '0'));
-                    statement.setBytes(2, bytes(hexPrefix, 'f'));
-                    statement.setInt(3, limit);
-                },
-                Rows::block);
+                Rows::block,
+                bytes(hexPrefix, '0'),
+                bytes(hexPrefix, 'f'),
+                limit);
     }
 
     @Override
@@ -222,12 +181,10 @@ public final class SqlChainQueries implements ChainQueries {
         return database
                 .query(
                         "SELECT raw FROM transfer WHERE id_order BETWEEN ? AND ? ORDER BY id_order LIMIT ?",
-                        statement -> {
-                            statement.setLong(1, Rows.order(TransactionId.of(bytes(hexPrefix, '0'))));
-                            statement.setLong(2, Rows.order(TransactionId.of(bytes(hexPrefix, 'f'))));
-                            statement.setInt(3, limit);
-                        },
-                        row -> Transaction.decode(row.getBytes("raw")).id())
+                        row -> Transaction.decode(row.getBytes("raw")).id(),
+                        Rows.order(TransactionId.of(bytes(hexPrefix, '0'))),
+                        Rows.order(TransactionId.of(bytes(hexPrefix, 'f'))),
+                        limit)
                 .stream()
                 .filter(id -> hexPrefix.length() <= ORDER_DIGITS || id.toHex().startsWith(hexPrefix))
                 .toList();
@@ -237,12 +194,10 @@ public final class SqlChainQueries implements ChainQueries {
     public List<PublicKey> accountsBetween(PublicKey lowest, PublicKey highest, int limit) {
         return database.query(
                 "SELECT key FROM account WHERE key BETWEEN ? AND ? ORDER BY key LIMIT ?",
-                statement -> {
-                    statement.setBytes(1, lowest.toBytes());
-                    statement.setBytes(2, highest.toBytes());
-                    statement.setInt(3, limit);
-                },
-                row -> PublicKey.of(row.getBytes("key")));
+                row -> PublicKey.of(row.getBytes("key")),
+                lowest.toBytes(),
+                highest.toBytes(),
+                limit);
     }
 
     private static byte[] bytes(String hexPrefix, char fill) {

@@ -9,18 +9,23 @@ import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.work.Work;
-import dev.rensa.service.database.Query;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** History in SQL that SQLite and PostgreSQL both support. */
+@Singleton
 public final class SqlHistoryStore implements HistoryStore {
 
     private static final List<String> TABLES = List.of("told", "seen_block", "passport_page");
@@ -42,12 +47,6 @@ public final class SqlHistoryStore implements HistoryStore {
     private static final String ADD_ARRIVALS = """
         UPDATE seen_block SET arrivals = CASE WHEN length(arrivals) > length(?) THEN arrivals ELSE ? END
         WHERE network = ? AND hash = ?
-        """;
-
-    private static final String KEEP_BLOCK = """
-        INSERT INTO seen_block (number, network, hash, parent, height, timestamp_millis, work, miner,
-            transaction_count, time_millis, arrivals)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """;
 
     private static final String NAME_NOTES = """
@@ -93,173 +92,147 @@ public final class SqlHistoryStore implements HistoryStore {
 
     @Override
     public boolean keep(HistoryBatch notes, Bounds bounds, long term) {
-        return database.write(connection -> {
-            if (!lease.renew(connection, term)) {
+        return database.writeAndGet(sql -> {
+            if (!lease.renew(sql, term)) {
                 return false;
             }
-            if (isNew(connection, notes)) {
-                keepEvents(connection, notes);
-                keepBlocks(connection, notes);
-                keepStamps(connection, notes);
-                forget(connection, "told", bounds, 2 * notes.events().size() + FORGET_BESIDE);
-                forget(connection, "seen_block", bounds, 2 * notes.blocks().size() + FORGET_BESIDE);
-                forget(connection, "passport_page", bounds, 2 * notes.stamps().size() + FORGET_BESIDE);
+            // A batch that is repeated after an unknown outcome changes no row here.
+            if (sql.update(NAME_NOTES, notes.id()) == 1) {
+                keepEvents(sql, notes);
+                keepBlocks(sql, notes);
+                keepStamps(sql, notes);
+                forget(sql, "told", bounds, 2 * notes.events().size() + FORGET_BESIDE);
+                forget(sql, "seen_block", bounds, 2 * notes.blocks().size() + FORGET_BESIDE);
+                forget(sql, "passport_page", bounds, 2 * notes.stamps().size() + FORGET_BESIDE);
             }
             return true;
         });
     }
 
-    /** Records this batch as the last stored one. Returns false if it already was. */
-    private static boolean isNew(Connection connection, HistoryBatch notes) throws SQLException {
-        try (PreparedStatement name = connection.prepareStatement(NAME_NOTES)) {
-            name.setString(1, notes.id());
-            return name.executeUpdate() == 1;
-        }
+    private static long lastNumber(Sql sql, String table) throws SQLException {
+        return sql.number("SELECT MAX(number) FROM " + table);
     }
 
-    private static long lastNumber(Connection connection, String table) throws SQLException {
-        return Query.run(connection, "SELECT MAX(number) FROM " + table, _ -> {}, row -> row.getLong(1))
-                .getFirst();
+    /** Inserts one row per item. Its first column gets the table's next number. */
+    private static <T> void append(
+            Sql sql, String table, String columns, Collection<T> items, Function<T, List<@Nullable Object>> values)
+            throws SQLException {
+        AtomicLong number = new AtomicLong(lastNumber(sql, table));
+        sql.batch(
+                Sql.insert(table, "number, " + columns),
+                items,
+                item -> Sql.values(number.incrementAndGet(), values.apply(item)));
     }
 
-    private static void keepEvents(Connection connection, HistoryBatch notes) throws SQLException {
-        long number = lastNumber(connection, "told");
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO told (number, network, time_millis, name, json) VALUES (?, ?, ?, ?, ?)")) {
-            for (PublishedEvent event : notes.events()) {
-                insert.setLong(1, ++number);
-                insert.setBytes(2, notes.network().toBytes());
-                insert.setLong(3, event.timeMillis());
-                insert.setString(4, event.name());
-                insert.setString(5, event.json());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+    private static void keepEvents(Sql sql, HistoryBatch notes) throws SQLException {
+        append(
+                sql,
+                "told",
+                "network, time_millis, name, json",
+                notes.events(),
+                event -> Sql.values(notes.network().toBytes(), event.timeMillis(), event.name(), event.json()));
     }
 
-    private static void keepBlocks(Connection connection, HistoryBatch notes) throws SQLException {
-        long number = lastNumber(connection, "seen_block");
+    private static void keepBlocks(Sql sql, HistoryBatch notes) throws SQLException {
         List<TreeBlock> unknown = new ArrayList<>();
         for (TreeBlock block : notes.blocks()) {
-            if (!addArrivals(connection, notes.network(), block)) {
+            if (!addArrivals(sql, notes.network(), block)) {
                 unknown.add(block);
             }
         }
-        try (PreparedStatement insert = connection.prepareStatement(KEEP_BLOCK)) {
-            for (TreeBlock block : unknown) {
-                insert.setLong(1, ++number);
-                insert.setBytes(2, notes.network().toBytes());
-                insert.setBytes(3, block.hash().toBytes());
-                insert.setBytes(4, block.parent().toBytes());
-                insert.setLong(5, block.height());
-                insert.setLong(6, block.timestampMillis());
-                insert.setBytes(7, block.work().toBytes());
-                insert.setString(8, block.miner());
-                insert.setInt(9, block.transactionCount());
-                insert.setLong(10, notes.timeMillis());
-                insert.setString(11, HistoryJson.arrivals(block.arrivals()));
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+        append(
+                sql,
+                "seen_block",
+                "network, hash, parent, height, timestamp_millis, work, miner, transaction_count, time_millis, arrivals",
+                unknown,
+                block -> Sql.values(
+                        notes.network().toBytes(),
+                        block.hash().toBytes(),
+                        block.parent().toBytes(),
+                        block.height(),
+                        block.timestampMillis(),
+                        block.work().toBytes(),
+                        block.miner(),
+                        block.transactionCount(),
+                        notes.timeMillis(),
+                        HistoryJson.arrivals(block.arrivals())));
     }
 
     /** Returns whether the block is already stored. Stored arrivals are kept even if the tree has dropped them. */
-    private static boolean addArrivals(Connection connection, BlockHash network, TreeBlock block) throws SQLException {
+    private static boolean addArrivals(Sql sql, BlockHash network, TreeBlock block) throws SQLException {
         String arrivals = HistoryJson.arrivals(block.arrivals());
-        try (PreparedStatement add = connection.prepareStatement(ADD_ARRIVALS)) {
-            add.setString(1, arrivals);
-            add.setString(2, arrivals);
-            add.setBytes(3, network.toBytes());
-            add.setBytes(4, block.hash().toBytes());
-            return add.executeUpdate() == 1;
-        }
+        return sql.update(
+                        ADD_ARRIVALS,
+                        arrivals,
+                        arrivals,
+                        network.toBytes(),
+                        block.hash().toBytes())
+                == 1;
     }
 
-    private static void keepStamps(Connection connection, HistoryBatch notes) throws SQLException {
-        long number = lastNumber(connection, "passport_page");
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO passport_page (number, id_order, id, time_millis, stamps) VALUES (?, ?, ?, ?, ?)")) {
-            for (Map.Entry<TransactionId, List<Stamp>> page : notes.stamps().entrySet()) {
-                insert.setLong(1, ++number);
-                insert.setLong(2, Rows.order(page.getKey()));
-                insert.setBytes(3, page.getKey().toBytes());
-                insert.setLong(4, notes.timeMillis());
-                insert.setString(5, HistoryJson.stamps(page.getValue()));
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+    private static void keepStamps(Sql sql, HistoryBatch notes) throws SQLException {
+        append(
+                sql,
+                "passport_page",
+                "id_order, id, time_millis, stamps",
+                notes.stamps().entrySet(),
+                page -> Sql.values(
+                        Rows.order(page.getKey()),
+                        page.getKey().toBytes(),
+                        notes.timeMillis(),
+                        HistoryJson.stamps(page.getValue())));
     }
 
     @Override
     public int forget(Bounds bounds) {
-        return database.write(connection -> {
-            if (!lease.renew(connection)) {
+        return database.writeAndGet(sql -> {
+            if (!lease.renew(sql)) {
                 return 0;
             }
             int gone = 0;
             for (String table : TABLES) {
-                gone += forget(connection, table, bounds, FORGET_AT_ONCE);
+                gone += forget(sql, table, bounds, FORGET_AT_ONCE);
             }
             return gone;
         });
     }
 
-    private static int forget(Connection connection, String table, Bounds bounds, int most) throws SQLException {
-        long lastBeyond = lastNumber(connection, table) - bounds.rows();
-        try (PreparedStatement forget = connection.prepareStatement(FORGET.replace("{table}", table))) {
-            forget.setInt(1, most);
-            forget.setLong(2, bounds.fromMillis());
-            forget.setLong(3, lastBeyond);
-            return forget.executeUpdate();
-        }
+    private static int forget(Sql sql, String table, Bounds bounds, int most) throws SQLException {
+        long lastBeyond = lastNumber(sql, table) - bounds.rows();
+        return sql.update(FORGET.replace("{table}", table), most, bounds.fromMillis(), lastBeyond);
     }
 
     @Override
     public long newestMillis(BlockHash network) {
-        return database.queryOne(
-                        "SELECT time_millis FROM told WHERE network = ? ORDER BY time_millis DESC LIMIT 1",
-                        statement -> statement.setBytes(1, network.toBytes()),
-                        row -> row.getLong(1))
-                .orElse(0L);
+        return database.number(
+                "SELECT time_millis FROM told WHERE network = ? ORDER BY time_millis DESC LIMIT 1", network.toBytes());
     }
 
     @Override
     public Optional<Long> oldestMillis(BlockHash network) {
-        return database.queryOne(
+        return database.first(
                 "SELECT time_millis FROM told WHERE network = ? ORDER BY time_millis LIMIT 1",
-                statement -> statement.setBytes(1, network.toBytes()),
-                row -> row.getLong(1));
+                row -> row.getLong(1),
+                network.toBytes());
     }
 
     @Override
     public Optional<PublishedEvent> keyframe(BlockHash network, long atMillis) {
-        return database.queryOne(
-                KEYFRAME,
-                statement -> {
-                    statement.setBytes(1, network.toBytes());
-                    statement.setLong(2, atMillis);
-                    statement.setString(3, PublishedEvent.KEYFRAME);
-                },
-                SqlHistoryStore::told);
+        return database.first(KEYFRAME, SqlHistoryStore::told, network.toBytes(), atMillis, PublishedEvent.KEYFRAME);
     }
 
     @Override
     public List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit) {
         return database.query(
                 TOLD,
-                statement -> {
-                    statement.setBytes(1, network.toBytes());
-                    statement.setLong(2, fromMillis);
-                    statement.setLong(3, toMillis);
-                    statement.setLong(4, fromMillis);
-                    statement.setLong(5, after);
-                    statement.setString(6, PublishedEvent.KEYFRAME);
-                    statement.setInt(7, limit);
-                },
-                SqlHistoryStore::told);
+                SqlHistoryStore::told,
+                network.toBytes(),
+                fromMillis,
+                toMillis,
+                fromMillis,
+                after,
+                PublishedEvent.KEYFRAME,
+                limit);
     }
 
     private static PublishedEvent told(ResultSet row) throws SQLException {
@@ -272,24 +245,20 @@ public final class SqlHistoryStore implements HistoryStore {
         return database.query(
                 "SELECT * FROM seen_block WHERE network = ? AND height BETWEEN ? AND ?"
                         + " ORDER BY height DESC, number DESC LIMIT ?",
-                statement -> {
-                    statement.setBytes(1, network.toBytes());
-                    statement.setLong(2, lowest);
-                    statement.setLong(3, highest);
-                    statement.setInt(4, limit);
-                },
-                SqlHistoryStore::block);
+                SqlHistoryStore::block,
+                network.toBytes(),
+                lowest,
+                highest,
+                limit);
     }
 
     @Override
     public Optional<TreeBlock> block(BlockHash network, BlockHash hash) {
-        return database.queryOne(
+        return database.first(
                 "SELECT * FROM seen_block WHERE network = ? AND hash = ?",
-                statement -> {
-                    statement.setBytes(1, network.toBytes());
-                    statement.setBytes(2, hash.toBytes());
-                },
-                SqlHistoryStore::block);
+                SqlHistoryStore::block,
+                network.toBytes(),
+                hash.toBytes());
     }
 
     private static TreeBlock block(ResultSet row) throws SQLException {
@@ -309,9 +278,9 @@ public final class SqlHistoryStore implements HistoryStore {
         Map<TransactionId, List<Stamp>> newest = new HashMap<>();
         database.query(
                         "SELECT id, stamps FROM passport_page ORDER BY number DESC LIMIT ?",
-                        statement -> statement.setInt(1, pages),
                         row -> Map.entry(
-                                TransactionId.of(row.getBytes("id")), HistoryJson.stamps(row.getString("stamps"))))
+                                TransactionId.of(row.getBytes("id")), HistoryJson.stamps(row.getString("stamps"))),
+                        pages)
                 .forEach(page -> newest.computeIfAbsent(page.getKey(), _ -> new ArrayList<>())
                         .addAll(page.getValue()));
         return newest;
@@ -322,12 +291,10 @@ public final class SqlHistoryStore implements HistoryStore {
         return database
                 .query(
                         "SELECT stamps FROM passport_page WHERE id_order = ? AND id = ? ORDER BY number LIMIT ?",
-                        statement -> {
-                            statement.setLong(1, Rows.order(id));
-                            statement.setBytes(2, id.toBytes());
-                            statement.setInt(3, MAX_PAGES);
-                        },
-                        row -> HistoryJson.stamps(row.getString("stamps")))
+                        row -> HistoryJson.stamps(row.getString("stamps")),
+                        Rows.order(id),
+                        id.toBytes(),
+                        MAX_PAGES)
                 .stream()
                 .flatMap(List::stream)
                 .toList();

@@ -3,14 +3,14 @@ package dev.rensa.explorer.store;
 import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.protocol.crypto.BlockHash;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.rensa.service.database.Database;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.List;
 
 /** Reorganisations in SQL that SQLite and PostgreSQL both support. */
+@Singleton
 public final class SqlReorganisationStore implements ReorganisationStore {
 
     private static final String INSERT = """
@@ -32,32 +32,23 @@ public final class SqlReorganisationStore implements ReorganisationStore {
 
     @Override
     public void add(Reorganisation found) {
-        database.write(connection -> {
-            insert(connection, found);
-            try (PreparedStatement forget = connection.prepareStatement(FORGET)) {
-                forget.setBytes(1, found.network().toBytes());
-                forget.setBytes(2, found.network().toBytes());
-                forget.setInt(3, MAX_KEPT - 1);
-                return forget.executeUpdate();
-            }
+        byte[] network = found.network().toBytes();
+        database.write(sql -> {
+            sql.update(
+                    INSERT,
+                    network,
+                    found.timeMillis(),
+                    found.nodeKey(),
+                    found.node(),
+                    found.fork().toBytes(),
+                    found.forkHeight(),
+                    found.from().toBytes(),
+                    found.to().toBytes(),
+                    found.toHeight(),
+                    found.depth(),
+                    found.returned());
+            sql.update(FORGET, network, network, MAX_KEPT - 1);
         });
-    }
-
-    private static void insert(Connection connection, Reorganisation found) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setBytes(1, found.network().toBytes());
-            insert.setLong(2, found.timeMillis());
-            insert.setString(3, found.nodeKey());
-            insert.setString(4, found.node());
-            insert.setBytes(5, found.fork().toBytes());
-            insert.setLong(6, found.forkHeight());
-            insert.setBytes(7, found.from().toBytes());
-            insert.setBytes(8, found.to().toBytes());
-            insert.setLong(9, found.toHeight());
-            insert.setInt(10, found.depth());
-            insert.setObject(11, found.returned(), Types.INTEGER);
-            insert.executeUpdate();
-        }
     }
 
     @Override
@@ -65,13 +56,11 @@ public final class SqlReorganisationStore implements ReorganisationStore {
         return database.query(
                 "SELECT * FROM reorganisation WHERE network = ? AND (time_millis, node_key) < (?, ?)"
                         + " ORDER BY time_millis DESC, node_key DESC LIMIT ?",
-                statement -> {
-                    statement.setBytes(1, network.toBytes());
-                    statement.setLong(2, timeMillis);
-                    statement.setString(3, nodeKey);
-                    statement.setInt(4, limit);
-                },
-                SqlReorganisationStore::read);
+                SqlReorganisationStore::read,
+                network.toBytes(),
+                timeMillis,
+                nodeKey,
+                limit);
     }
 
     private static Reorganisation read(ResultSet row) throws SQLException {

@@ -1,8 +1,8 @@
 package dev.rensa.explorer.store;
 
-import dev.rensa.explorer.index.IndexStoreException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class WriterLease {
     private long lookedNanos;
 
     /** The failure of the last check; null if the writer is known. */
-    private @Nullable IndexStoreException unknown;
+    private @Nullable DatabaseException unknown;
 
     private record Holder(String id, boolean expired) {}
 
@@ -67,17 +67,17 @@ public final class WriterLease {
 
     /** Whether this explorer last knew itself to be the writer. Does not query the database or acquire the lease. */
     public synchronized boolean isHeld() {
-        return !closed && (held || !database.dialect().isShared());
+        return !closed && (held || !database.isShared());
     }
 
     /**
      * Whether this explorer may write. Checks the database periodically and acquires the lease if it is free.
      *
-     * @throws IndexStoreException after a failed check, until one succeeds; a failure does not mean that another
+     * @throws DatabaseException after a failed check, until one succeeds; a failure does not mean that another
      *     explorer is the writer
      */
     public synchronized boolean isMine() {
-        if (closed || !database.dialect().isShared()) {
+        if (closed || !database.isShared()) {
             return !closed;
         }
         long now = nanoClock.getAsLong();
@@ -87,7 +87,7 @@ public final class WriterLease {
             lookedNanos = now;
             look();
         } else if (unknown != null) {
-            throw new IndexStoreException("could not determine which explorer writes to the database", unknown);
+            throw new DatabaseException("could not determine which explorer writes to the database", unknown);
         }
         return held;
     }
@@ -97,7 +97,7 @@ public final class WriterLease {
         try {
             held = lookOrTake();
             unknown = null;
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             unknown = e;
             throw e;
         }
@@ -107,25 +107,19 @@ public final class WriterLease {
     private boolean lookOrTake() {
         List<Holder> holders = database.query(
                 LOOK.replace("{now}", database.dialect().nowMillis()),
-                _ -> {},
                 row -> new Holder(row.getString("holder"), row.getBoolean("expired")));
         boolean mayTake = holders.isEmpty()
                 || holders.getFirst().expired()
                 || holders.getFirst().id().equals(me);
-        return mayTake && database.write(this::renewOrTake);
+        return mayTake && database.writeAndGet(this::renewOrTake);
     }
 
-    private boolean renewOrTake(Connection connection) throws SQLException {
-        if (renewed(connection)) {
+    private boolean renewOrTake(Sql sql) throws SQLException {
+        if (renewed(sql)) {
             return true;
         }
         term++;
-        try (PreparedStatement take = connection.prepareStatement(
-                TAKE.replace("{now}", database.dialect().nowMillis()))) {
-            take.setString(1, me);
-            take.setLong(2, leaseMillis);
-            return take.executeUpdate() == 1;
-        }
+        return sql.update(TAKE.replace("{now}", database.dialect().nowMillis()), me, leaseMillis) == 1;
     }
 
     /** Changes when another one may have written since this explorer held the right before. */
@@ -137,27 +131,22 @@ public final class WriterLease {
      * Renews the lease within a write. Returns false if another explorer holds it, and nothing may be written then. The
      * write now holds the row lock and must not call this object again, because other threads wait here for the row.
      */
-    synchronized boolean renew(Connection connection) throws SQLException {
-        if (closed || !database.dialect().isShared()) {
+    synchronized boolean renew(Sql sql) throws SQLException {
+        if (closed || !database.isShared()) {
             return !closed;
         }
-        held = renewed(connection);
+        held = renewed(sql);
         unknown = null;
         return held;
     }
 
     /** Renews the lease for a write bound to a term. Also returns false if the term has ended. */
-    synchronized boolean renew(Connection connection, long madeFor) throws SQLException {
-        return renew(connection) && term == madeFor;
+    synchronized boolean renew(Sql sql, long madeFor) throws SQLException {
+        return renew(sql) && term == madeFor;
     }
 
-    private boolean renewed(Connection connection) throws SQLException {
-        try (PreparedStatement renew = connection.prepareStatement(
-                RENEW.replace("{now}", database.dialect().nowMillis()))) {
-            renew.setLong(1, leaseMillis);
-            renew.setString(2, me);
-            return renew.executeUpdate() == 1;
-        }
+    private boolean renewed(Sql sql) throws SQLException {
+        return sql.update(RENEW.replace("{now}", database.dialect().nowMillis()), leaseMillis, me) == 1;
     }
 
     /**
@@ -166,15 +155,9 @@ public final class WriterLease {
      */
     public synchronized void giveUp() {
         closed = true;
-        if (held && database.dialect().isShared()) {
+        if (held && database.isShared()) {
             held = false;
-            database.write(connection -> {
-                try (PreparedStatement free =
-                        connection.prepareStatement("DELETE FROM index_writer WHERE holder = ?")) {
-                    free.setString(1, me);
-                    return free.executeUpdate();
-                }
-            });
+            database.update("DELETE FROM index_writer WHERE holder = ?", me);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.fixture.TableColumns;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -35,14 +36,14 @@ class SchemaTest {
 
     private void assertOtherTables(String change) throws SQLException {
         SQLiteDataSource source = source();
-        Schema.migrate(flyway(source), "delete it");
-        Schema.migrate(flyway(source), "delete it");
+        ExplorerDatabase.migrate(flyway(source), "delete it");
+        ExplorerDatabase.migrate(flyway(source), "delete it");
         try (Connection connection = source.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeUpdate(change);
         }
 
-        assertThatThrownBy(() -> Schema.migrate(flyway(source), "delete explorer.db in /data"))
+        assertThatThrownBy(() -> ExplorerDatabase.migrate(flyway(source), "delete explorer.db in /data"))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("Another version of the explorer made its database")
                 .hasMessageContaining(": delete explorer.db in /data, and start the explorer again");

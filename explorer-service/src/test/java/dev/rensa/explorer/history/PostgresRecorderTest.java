@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.fixture.TestNetwork;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.passport.PassportBook;
+import dev.rensa.service.database.DatabaseException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +92,9 @@ class PostgresRecorderTest extends RecorderTest {
         clock.addAndGet(1);
         writer.told("meanwhile", "{}");
         stamp(passports, 1);
-        assertThatThrownBy(writer::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(writer::write).isInstanceOf(DatabaseException.class);
         clock.addAndGet(Recorder.OVERLAP_MILLIS + 1);
-        assertThatThrownBy(writer::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(writer::write).isInstanceOf(DatabaseException.class);
         own.beAway(false);
         nanos.addAndGet(LEASE.toNanos());
         writer.write();
@@ -119,7 +119,7 @@ class PostgresRecorderTest extends RecorderTest {
         tellBoth(returning, other, "meanwhile");
         stamp(passports, 1);
         stamp(otherBook, 1);
-        assertThatThrownBy(returning::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(returning::write).isInstanceOf(DatabaseException.class);
         others.letTheLeaseEnd();
         nanos.addAndGet(LEASE.toNanos());
         clock.addAndGet(Recorder.OVERLAP_MILLIS + 1);

@@ -7,7 +7,6 @@ import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
-import dev.rensa.explorer.index.IndexStoreException;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.passport.PassportBook;
@@ -16,6 +15,7 @@ import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.database.DatabaseException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -190,9 +190,9 @@ class RecorderTest {
         passports.transactionChanged(node, changed("pending", null));
         recorder.seen(watch.tree().snapshot().blocks().getFirst().hash());
         database.loseAnswers(true);
-        assertThatThrownBy(recorder::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
         recorder.told("head", "{}");
-        assertThatThrownBy(recorder::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
 
         database.loseAnswers(false);
         recorder.write();
@@ -208,7 +208,7 @@ class RecorderTest {
         recorder.told("block", "{}");
         recorder.seen(watch.tree().snapshot().blocks().getFirst().hash());
         database.failCommits(true);
-        assertThatThrownBy(recorder::write).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
 
         database.failCommits(false);
         recorder.write();

@@ -15,6 +15,7 @@ import dev.rensa.explorer.index.IndexProgress.State;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -168,7 +169,7 @@ class ChainIndexerTest {
         watch.tick();
 
         database.failCommits(true);
-        assertThatThrownBy(indexer::step).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(indexer::step).isInstanceOf(DatabaseException.class);
         assertThat(indexer.progress().state()).isEqualTo(State.FAILED);
         assertThat(database.dump()).isEqualTo(before);
 

@@ -11,6 +11,7 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.fixture.TestPostgres;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -118,7 +119,7 @@ class DatabaseKillTest {
                     .cursor()
                     .map(cursor -> cursor.hash().equals(node.chain().tip().hash()))
                     .orElse(false);
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             return false;
         }
     }

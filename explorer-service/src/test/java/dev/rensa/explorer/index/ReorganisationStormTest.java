@@ -9,6 +9,7 @@ import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Random;
@@ -80,7 +81,7 @@ class ReorganisationStormTest {
     private static void stepOnce(ChainIndexer indexer) {
         try {
             indexer.step();
-        } catch (IndexStoreException e) {
+        } catch (DatabaseException e) {
             // That is the kill.
         }
     }

@@ -9,8 +9,10 @@ import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.IndexProgress.State;
-import dev.rensa.explorer.store.Database;
+import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.WriterLease;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -111,12 +113,12 @@ class SharedDatabaseTest {
 
         database.beAway(true);
         nanos.addAndGet(LEASE.toNanos());
-        assertThatThrownBy(store::mayWrite).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(store::mayWrite).isInstanceOf(DatabaseException.class);
         assertThatThrownBy(store::mayWrite).hasMessageContaining("could not determine which explorer writes");
         database.beAway(false);
 
         // It is back, and not looked at yet.
-        assertThatThrownBy(alone::step).isInstanceOf(IndexStoreException.class);
+        assertThatThrownBy(alone::step).isInstanceOf(DatabaseException.class);
         assertThat(alone.progress().state()).isEqualTo(State.FAILED);
         assertThat(alone.progress().detail()).doesNotContain("another explorer");
         nanos.addAndGet(LEASE.toNanos());
@@ -126,7 +128,7 @@ class SharedDatabaseTest {
 
     @Test
     void shouldHoldNothingBehindItsStop() {
-        Database database = new Database(source);
+        Database database = new ExplorerDatabase(source);
         WriterLease stopped = new WriterLease(database, LEASE, nanos::get);
         assertThat(stopped.isMine()).isTrue();
         assertThat(stopped.isHeld()).isTrue();

@@ -2,7 +2,7 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.history.HistoryStore;
-import dev.rensa.explorer.store.Database;
+import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.SqlAccountHistory;
 import dev.rensa.explorer.store.SqlChainQueries;
 import dev.rensa.explorer.store.SqlChainStore;
@@ -10,6 +10,7 @@ import dev.rensa.explorer.store.SqlHistoryStore;
 import dev.rensa.explorer.store.SqlReorganisationStore;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.ReorganisationStore;
+import dev.rensa.service.database.Database;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public final class TestDatabase {
     }
 
     public ChainQueries queries() {
-        return new SqlChainQueries(new Database(dataSource));
+        return new SqlChainQueries(new ExplorerDatabase(dataSource));
     }
 
     /** A store as each process has one, with a lease of its own that ends at once when it is not used. */
@@ -98,7 +99,7 @@ public final class TestDatabase {
     }
 
     ChainStore store(Duration lease, LongSupplier nanoClock) {
-        Database database = new Database(dataSource);
+        Database database = new ExplorerDatabase(dataSource);
         return new SqlChainStore(database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock));
     }
 
@@ -107,16 +108,16 @@ public final class TestDatabase {
     }
 
     public HistoryStore history(Duration lease, LongSupplier nanoClock) {
-        Database database = new Database(dataSource);
+        Database database = new ExplorerDatabase(dataSource);
         return new SqlHistoryStore(database, new WriterLease(database, lease, nanoClock));
     }
 
     AccountHistory accountHistory() {
-        return new SqlAccountHistory(new Database(dataSource));
+        return new SqlAccountHistory(new ExplorerDatabase(dataSource));
     }
 
     ReorganisationStore reorganisations() {
-        return new SqlReorganisationStore(new Database(dataSource));
+        return new SqlReorganisationStore(new ExplorerDatabase(dataSource));
     }
 
     /** Damages a row, as no code of ours does. */

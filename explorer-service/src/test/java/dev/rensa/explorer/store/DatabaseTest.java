@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.explorer.fixture.ExplorerPostgres;
-import dev.rensa.explorer.index.IndexStoreException;
-import dev.rensa.service.database.DatabaseTransaction;
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,20 +15,19 @@ class DatabaseTest {
 
     private static final String END_ME = "SELECT pg_terminate_backend(pg_backend_pid())";
 
-    private final Database database = new Database(ExplorerPostgres.database());
+    private final Database database = new ExplorerDatabase(ExplorerPostgres.database());
 
     @Test
     void shouldTellWhatEndedTheConnectionAndGoOnWithAnother() {
-        DatabaseTransaction.Work<List<Boolean>> end =
-                connection -> Query.run(connection, END_ME, _ -> {}, row -> row.getBoolean(1));
+        Database.Call<List<Boolean>> end = sql -> sql.query(END_ME, row -> row.getBoolean(1));
 
-        assertThatThrownBy(() -> database.write(end))
-                .isInstanceOf(IndexStoreException.class)
+        assertThatThrownBy(() -> database.writeAndGet(end))
+                .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("terminating connection");
-        assertThatThrownBy(() -> database.read(end))
-                .isInstanceOf(IndexStoreException.class)
+        assertThatThrownBy(() -> database.snapshot(end))
+                .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("terminating connection");
 
-        assertThat(database.queryOne("SELECT 7", _ -> {}, row -> row.getInt(1))).contains(7);
+        assertThat(database.first("SELECT 7", row -> row.getInt(1))).contains(7);
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.explorer.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.database.Database;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
@@ -12,7 +13,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -28,24 +28,23 @@ class RollbackTest {
     @Test
     void shouldTakeBackEveryWriteThatDidNotEndWell() throws SQLException {
         try (AgroalDataSource pool = pool()) {
-            Database database = new Database(pool);
-            database.write(connection -> execute(connection.createStatement(), "CREATE TABLE note (text VARCHAR(20))"));
+            Database database = new ExplorerDatabase(pool);
+            database.write(sql -> sql.execute("CREATE TABLE note (text VARCHAR(20))"));
 
             for (Throwable end : List.of(
                     new SQLException("database"),
                     new IllegalStateException("mistake"),
                     new OutOfMemoryError("memory"),
                     new StackOverflowError("stack"))) {
-                assertThatThrownBy(() -> database.write(connection -> {
-                            execute(connection.createStatement(), "INSERT INTO note VALUES ('half')");
+                assertThatThrownBy(() -> database.write(sql -> {
+                            sql.execute("INSERT INTO note VALUES ('half')");
                             RollbackTest.<RuntimeException>end(end);
-                            return true;
                         }))
                         .satisfiesAnyOf(
                                 thrown -> assertThat(thrown).isSameAs(end),
                                 thrown -> assertThat(thrown).hasCause(end));
 
-                assertThat(database.queryOne("SELECT COUNT(*) FROM note", _ -> {}, row -> row.getInt(1)))
+                assertThat(database.first("SELECT COUNT(*) FROM note", row -> row.getInt(1)))
                         .as("rows after " + end)
                         .contains(0);
             }
@@ -56,19 +55,19 @@ class RollbackTest {
     void shouldTakeBackAWriteWhoseRollbackFails() throws SQLException {
         try (AgroalDataSource pool = pool()) {
             AtomicBoolean fails = new AtomicBoolean();
-            Database database = new Database(failingToRollBack(pool, fails));
-            database.write(connection -> execute(connection.createStatement(), "CREATE TABLE note (text VARCHAR(20))"));
+            Database database = new ExplorerDatabase(failingToRollBack(pool, fails));
+            database.write(sql -> sql.execute("CREATE TABLE note (text VARCHAR(20))"));
 
             fails.set(true);
-            assertThatThrownBy(() -> database.write(connection -> {
-                        execute(connection.createStatement(), "INSERT INTO note VALUES ('half')");
+            assertThatThrownBy(() -> database.write(sql -> {
+                        sql.execute("INSERT INTO note VALUES ('half')");
                         throw new OutOfMemoryError("memory");
                     }))
                     .isInstanceOf(OutOfMemoryError.class);
 
             fails.set(false);
-            database.write(connection -> execute(connection.createStatement(), "INSERT INTO note VALUES ('whole')"));
-            assertThat(database.query("SELECT text FROM note", _ -> {}, row -> row.getString(1)))
+            database.write(sql -> sql.execute("INSERT INTO note VALUES ('whole')"));
+            assertThat(database.query("SELECT text FROM note", row -> row.getString(1)))
                     .containsExactly("whole");
         }
     }
@@ -110,12 +109,6 @@ class RollbackTest {
                         .validateOnBorrow(true)
                         .connectionValidator(AgroalConnectionPoolConfiguration.ConnectionValidator.defaultValidator())
                         .connectionFactoryConfiguration(connection -> connection.jdbcUrl(url))));
-    }
-
-    private static boolean execute(Statement statement, String sql) throws SQLException {
-        try (statement) {
-            return statement.execute(sql);
-        }
     }
 
     /** What the work may not declare, an {@link Error} or an exception of the driver, leaves it all the same. */

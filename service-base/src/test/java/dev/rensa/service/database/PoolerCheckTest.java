@@ -47,11 +47,8 @@ class PoolerCheckTest {
             for (int use = 0; use < USES; use++) {
                 statements = DatabaseTransaction.run(
                         pool,
-                        connection -> Query.run(
-                                connection,
-                                "SELECT statement FROM pg_prepared_statements",
-                                _ -> {},
-                                row -> row.getString(1)));
+                        connection -> new Sql(connection)
+                                .query("SELECT statement FROM pg_prepared_statements", row -> row.getString(1)));
             }
             return statements;
         }

@@ -38,7 +38,7 @@ public final class AuditLog {
      * @return what the order returned
      */
     public boolean order(String actor, String action, String detail, BooleanSupplier order) {
-        return store.together(() -> {
+        return store.inTransaction(() -> {
             boolean changed = order.getAsBoolean();
             if (changed) {
                 add(actor, action, detail);

@@ -10,7 +10,7 @@ public interface AuditStore {
     void add(AuditEntry entry);
 
     /** Runs all writes that the work makes on this thread in one transaction. */
-    <T> T together(Supplier<T> work);
+    <T> T inTransaction(Supplier<T> work);
 
     /**
      * A page, newest first.

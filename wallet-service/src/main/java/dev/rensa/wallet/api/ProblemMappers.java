@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.key.TooManyGuessesException;
@@ -19,7 +20,6 @@ import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.RequestTakenException;
-import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.WriterTimeoutException;
 import jakarta.ws.rs.WebApplicationException;
@@ -107,7 +107,7 @@ class ProblemMappers {
     }
 
     @ServerExceptionMapper
-    Response storage(StoreException e) {
+    Response storage(DatabaseException e) {
         LOG.log(System.Logger.Level.ERROR, "a request failed because of a storage error", e);
         return answer(
                 500,
@@ -172,7 +172,10 @@ class ProblemMappers {
             case 413 -> BodyLimit.tooLarge();
             case 415 -> unsupported(request);
             default ->
-                answer(status, status >= 500 ? "internal-error" : RejectionReason.MALFORMED_REQUEST.code(), "the request cannot be served");
+                answer(
+                        status,
+                        status >= 500 ? "internal-error" : RejectionReason.MALFORMED_REQUEST.code(),
+                        "the request cannot be served");
         };
     }
 
@@ -208,7 +211,10 @@ class ProblemMappers {
     @ServerExceptionMapper
     Response anything(Exception e) {
         if (isOfTheFormParser(e)) {
-            return answer(400, RejectionReason.MALFORMED_REQUEST.code(), "the body is not valid multipart/form-data, or is truncated");
+            return answer(
+                    400,
+                    RejectionReason.MALFORMED_REQUEST.code(),
+                    "the body is not valid multipart/form-data, or is truncated");
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed unexpectedly", e);
         return answer(500, "internal-error", "internal error; see the wallet's log");

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Notice;
-import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferFeed;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
@@ -169,7 +169,7 @@ public final class TransferStreams implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             LOG.log(System.Logger.Level.DEBUG, "an event stream was closed by its client");
-        } catch (StoreException e) {
+        } catch (DatabaseException e) {
             LOG.log(System.Logger.Level.DEBUG, "closing an event stream because the database is unavailable", e);
         } finally {
             leave(listener.who().name());
@@ -266,7 +266,7 @@ public final class TransferStreams implements AutoCloseable {
             if (listenerCount() > 0) {
                 tell(end());
             }
-        } catch (StoreException e) {
+        } catch (DatabaseException e) {
             LOG.log(System.Logger.Level.DEBUG, "the log of transfers could not be read", e);
         }
     }

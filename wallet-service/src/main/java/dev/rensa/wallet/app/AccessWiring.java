@@ -3,8 +3,9 @@ package dev.rensa.wallet.app;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.AccessSettings;
-import dev.rensa.wallet.store.Database;
-import dev.rensa.wallet.store.JdbcAccessStore;
+import dev.rensa.wallet.store.JdbcApiKeyStore;
+import dev.rensa.wallet.store.JdbcAuditStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
@@ -67,14 +68,14 @@ class AccessWiring {
 
     @Produces
     @Singleton
-    KeyRing keyRing(Database database, AuditLog audit, Clock clock) {
-        return new KeyRing(new JdbcAccessStore(database).keys(), audit, adminKey(), tokens, random, clock);
+    KeyRing keyRing(WalletDatabase database, AuditLog audit, Clock clock) {
+        return new KeyRing(new JdbcApiKeyStore(database), audit, adminKey(), tokens, random, clock);
     }
 
     @Produces
     @Singleton
-    AuditLog auditLog(Database database, Clock clock) {
-        return new AuditLog(new JdbcAccessStore(database).audit(), random, clock);
+    AuditLog auditLog(WalletDatabase database, Clock clock) {
+        return new AuditLog(new JdbcAuditStore(database), random, clock);
     }
 
     void tell(@Observes StartupEvent event, KeyRing ring) {

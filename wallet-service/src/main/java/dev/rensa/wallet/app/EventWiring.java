@@ -6,9 +6,6 @@ import dev.rensa.wallet.api.TransferStreams;
 import dev.rensa.wallet.api.WebhookBodies;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.Vault;
-import dev.rensa.wallet.store.Database;
-import dev.rensa.wallet.store.JdbcTransferFeed;
-import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.webhook.Dispatcher;
 import dev.rensa.wallet.webhook.HostRule;
@@ -58,12 +55,6 @@ class EventWiring {
 
     @Produces
     @Singleton
-    TransferFeed transferFeed(Database database) {
-        return new JdbcTransferFeed(database);
-    }
-
-    @Produces
-    @Singleton
     TransferStreams transferStreams(TransferFeed feed) {
         return new TransferStreams(feed, HEARTBEAT_MILLIS);
     }
@@ -78,12 +69,6 @@ class EventWiring {
      */
     void endStreams(@Observes ShutdownDelayInitiatedEvent event, TransferStreams streams) {
         streams.close();
-    }
-
-    @Produces
-    @Singleton
-    WebhookStore webhookStore(Database database) {
-        return new JdbcWebhookStore(database);
     }
 
     @Produces

@@ -9,13 +9,11 @@ import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
 import dev.rensa.wallet.payment.TransferSubmitter;
-import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.policy.Quota;
 import dev.rensa.wallet.policy.RememberedPolicies;
-import dev.rensa.wallet.store.Database;
-import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -42,15 +40,9 @@ class PolicyWiring {
 
     @Produces
     @Singleton
-    PolicyStore policyStore(Database database) {
+    PolicyStore policyStore(WalletDatabase database) {
         PolicyStore store = new JdbcPolicyStore(database);
-        return database.isShared() ? store : new RememberedPolicies(store, database::afterWrites);
-    }
-
-    @Produces
-    @Singleton
-    ApprovalStore approvalStore(Database database) {
-        return new JdbcApprovalStore(database);
+        return database.isShared() ? store : new RememberedPolicies(store, database::afterTransaction);
     }
 
     @Produces

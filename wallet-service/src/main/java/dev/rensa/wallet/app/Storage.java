@@ -1,6 +1,6 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.store.Database;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -12,7 +12,7 @@ final class Storage {
 
     private static final long MIB = 1L << 20;
 
-    private final Database database;
+    private final WalletDatabase database;
     private final LongSupplier freeBytes;
 
     /**
@@ -20,7 +20,7 @@ final class Storage {
      *
      * @param freeBytes free space where the database is a file of this machine; the highest number where it is not
      */
-    Storage(Database database, LongSupplier freeBytes) {
+    Storage(WalletDatabase database, LongSupplier freeBytes) {
         this.database = database;
         this.freeBytes = freeBytes;
     }

@@ -1,12 +1,12 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.backup.Backups;
-import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
@@ -17,20 +17,15 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.PendingTransactions;
 import dev.rensa.wallet.received.ReceivedStore;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcArchive;
-import dev.rensa.wallet.store.JdbcContactStore;
-import dev.rensa.wallet.store.JdbcLaneStore;
-import dev.rensa.wallet.store.JdbcPayoutStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.JdbcReconciliationStore;
-import dev.rensa.wallet.store.JdbcTransferStore;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.AccountSearch;
 import dev.rensa.wallet.transfer.Engine;
 import dev.rensa.wallet.transfer.LaneStore;
 import dev.rensa.wallet.transfer.PayoutStore;
+import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.transfer.TransferStore;
@@ -92,7 +87,9 @@ class Wiring {
     @Produces
     @Singleton
     DataDirectory dataDirectory() {
-        return new DataDirectory(config.dataDir());
+        DataDirectory directory = new DataDirectory(config.dataDir(), "wallet");
+        directory.createPrivate();
+        return directory;
     }
 
     /**
@@ -101,7 +98,7 @@ class Wiring {
      */
     @Produces
     @Singleton
-    Database database(
+    WalletDatabase database(
             DataDirectory directory,
             AgroalDataSource sqlite,
             Flyway sqliteSchema,
@@ -111,60 +108,30 @@ class Wiring {
             PatientMigration.run(
                     postgresqlSchema.get(),
                     postgresql.get(),
-                    schema -> Schema.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
-            return new Database(PoolerCheck.install(postgresql.get()));
+                    schema -> WalletDatabase.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
+            return new WalletDatabase(PoolerCheck.install(postgresql.get()));
         }
         directory.lock();
-        Schema.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
-        return new Database(sqlite);
+        WalletDatabase.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
+        return new WalletDatabase(sqlite);
     }
 
     @Produces
     @Singleton
-    Storage storage(Database database, DataDirectory directory) {
+    Storage storage(WalletDatabase database, DataDirectory directory) {
         return new Storage(database, config.postgresql().enabled() ? () -> Long.MAX_VALUE : directory::freeBytes);
     }
 
     @Produces
     @Singleton
-    JdbcTransferStore transferStore(Database database) {
-        return new JdbcTransferStore(database);
+    Vault vault(WalletDatabase database, DataDirectory directory, Config settings) {
+        return new VaultOpener(directory.path()).open(settings, config, new JdbcVaultStore(database), random, clock);
     }
 
     @Produces
     @Singleton
-    ReceivedStore receivedStore(Database database) {
-        return new JdbcReceivedStore(database);
-    }
-
-    @Produces
-    @Singleton
-    PayoutStore payoutStore(Database database, JdbcTransferStore transfers) {
-        return new JdbcPayoutStore(database, transfers);
-    }
-
-    @Produces
-    @Singleton
-    LaneStore laneStore(Database database) {
-        return new JdbcLaneStore(database);
-    }
-
-    @Produces
-    @Singleton
-    Vault vault(Database database, DataDirectory directory, Config settings) {
-        return directory.openVault(settings, config, new JdbcVaultStore(database), random, clock);
-    }
-
-    @Produces
-    @Singleton
-    Wallets wallets(Database database, Vault vault) {
+    Wallets wallets(WalletDatabase database, Vault vault) {
         return new Wallets(new JdbcWalletStore(database), vault, random, clock);
-    }
-
-    @Produces
-    @Singleton
-    ContactStore contactStore(Database database) {
-        return new JdbcContactStore(database);
     }
 
     @Produces
@@ -214,25 +181,15 @@ class Wiring {
     @Produces
     @Singleton
     Engine engine(
-            Database database,
             TransferStore store,
+            ReconciliationStore reconciliation,
             ReceivedStore received,
             PayoutStore payouts,
             LaneStore lanes,
             Wallets wallets,
             Nodes nodes,
             Tracker.Settings settings) {
-        return new Engine(
-                store,
-                new JdbcReconciliationStore(database),
-                received,
-                payouts,
-                lanes,
-                wallets,
-                nodes,
-                settings,
-                random,
-                clock);
+        return new Engine(store, reconciliation, received, payouts, lanes, wallets, nodes, settings, random, clock);
     }
 
     void close(@Disposes Engine engine) {
@@ -253,7 +210,7 @@ class Wiring {
 
     @Produces
     @Singleton
-    Backups backups(Database database, Vault vault, TransferWriter writer) {
+    Backups backups(WalletDatabase database, Vault vault, TransferWriter writer) {
         return new Backups(new JdbcArchive(database, writer::replica), vault, random, clock);
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All data of the wallet as rows. Every method can throw {@link dev.rensa.wallet.transfer.StoreException}. */
+/** All data of the wallet as rows. Every method can throw {@link dev.rensa.wallet.transfer.DatabaseException}. */
 public interface Archive {
 
     /** Version of the tables. */

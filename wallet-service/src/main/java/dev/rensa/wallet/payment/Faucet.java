@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -13,7 +14,6 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Quota;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.WriterTimeoutException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -76,7 +76,7 @@ public final class Faucet {
                 giveBack(client, recipient, amount);
             }
             return acceptance;
-        } catch (StoreException | WriterTimeoutException e) {
+        } catch (DatabaseException | WriterTimeoutException e) {
             // The transfer may still have been paid.
             throw e;
         } catch (RuntimeException e) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads received payments, which are written together with their blocks. Thread-safe. Every method throws
- * {@code StoreException} when the storage fails.
+ * {@code DatabaseException} when the storage fails.
  */
 public interface ReceivedStore {
 

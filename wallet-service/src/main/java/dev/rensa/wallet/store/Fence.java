@@ -1,11 +1,9 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.DatabaseTransaction;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,17 +29,24 @@ final class Fence {
      *
      * @throws LostLeaseException if the lease has ended or the database went back
      */
-    <T> T write(ReplicaId replica, String what, DatabaseTransaction.Work<T> work) {
+    <T> T writeAndGet(ReplicaId replica, Database.Call<T> call) {
         AtomicLong commit = new AtomicLong();
-        T result = database.write(what, connection -> {
-            commit.set(renew(connection, replica));
+        T result = database.writeAndGet(sql -> {
+            commit.set(renew(sql, replica));
             if (commit.get() <= commits.getOrDefault(replica, 0L)) {
                 throw new LostLeaseException(replica);
             }
-            return work.with(connection);
+            return call.with(sql);
         });
         commits.merge(replica, commit.get(), Math::max);
         return result;
+    }
+
+    void write(ReplicaId replica, Database.Statements statements) {
+        writeAndGet(replica, sql -> {
+            statements.with(sql);
+            return true;
+        });
     }
 
     void forget(ReplicaId replica) {
@@ -49,14 +54,10 @@ final class Fence {
     }
 
     /** Returns the number of this commit, or 0 without a lease. */
-    private long renew(Connection connection, ReplicaId replica) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE replica SET commits = commits + 1," + " expires_at = lease_millis + "
-                        + database.dialect().nowMillis() + " WHERE id = ? RETURNING commits")) {
-            update.setString(1, replica.value());
-            try (ResultSet row = update.executeQuery()) {
-                return row.next() ? row.getLong(1) : 0;
-            }
-        }
+    private long renew(Sql sql, ReplicaId replica) throws SQLException {
+        return sql.number(
+                "UPDATE replica SET commits = commits + 1, expires_at = lease_millis + "
+                        + database.dialect().nowMillis() + " WHERE id = ? RETURNING commits",
+                replica.value());
     }
 }

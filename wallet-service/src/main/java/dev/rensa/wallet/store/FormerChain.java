@@ -1,13 +1,10 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -45,12 +42,9 @@ final class FormerChain {
     private FormerChain() {}
 
     /** The network was reset: all that ended before belongs to its former chain. */
-    static void leave(Connection connection, BlockHash network) throws SQLException {
+    static void leave(Sql sql, BlockHash network) throws SQLException {
         for (String step : LEAVE) {
-            try (PreparedStatement update = connection.prepareStatement(step)) {
-                update.setString(1, network.toHex());
-                update.executeUpdate();
-            }
+            sql.update(step, network.toHex());
         }
     }
 
@@ -58,11 +52,12 @@ final class FormerChain {
      * Moves payments in newly connected blocks back to the current chain, for example when a lost chain returns. They
      * regain their idempotency keys, even if the keys were reused meanwhile.
      */
-    static void rejoin(Connection connection, BlockHash network, List<FollowedBlock> connected) throws SQLException {
-        String returned = "network = ? AND chain < 0 AND state = 'final' AND block IN ("
-                + String.join(", ", Collections.nCopies(connected.size(), "?")) + ")";
+    static void rejoin(Sql sql, BlockHash network, List<FollowedBlock> connected) throws SQLException {
+        String returned =
+                "network = ? AND chain < 0 AND state = 'final' AND block IN " + Sql.placeholders(connected.size());
+        List<Object> parameters = List.of(network.toHex(), FollowedBlockRows.hashes(connected));
         if (connected.isEmpty()
-                || !exists(connection, "SELECT 1 FROM transfer WHERE " + returned + " LIMIT 1", network, connected)) {
+                || sql.number("SELECT 1 FROM transfer WHERE " + returned + " LIMIT 1", parameters) == 0) {
             return;
         }
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
@@ -78,29 +73,7 @@ final class FormerChain {
                         + " (SELECT network, wallet_id, former_key FROM transfer WHERE " + returned + ")",
                 "UPDATE transfer SET idempotency_key = COALESCE(former_key, idempotency_key), former_key = NULL,"
                         + " chain = 0 WHERE " + returned)) {
-            try (PreparedStatement update = connection.prepareStatement(step)) {
-                set(update, network, connected);
-                update.executeUpdate();
-            }
-        }
-    }
-
-    private static boolean exists(
-            Connection connection, String question, BlockHash network, List<FollowedBlock> connected)
-            throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(question)) {
-            set(query, network, connected);
-            try (ResultSet row = query.executeQuery()) {
-                return row.next();
-            }
-        }
-    }
-
-    private static void set(PreparedStatement statement, BlockHash network, List<FollowedBlock> connected)
-            throws SQLException {
-        statement.setString(1, network.toHex());
-        for (int i = 0; i < connected.size(); i++) {
-            statement.setString(2 + i, connected.get(i).hash().toHex());
+            sql.update(step, parameters);
         }
     }
 }

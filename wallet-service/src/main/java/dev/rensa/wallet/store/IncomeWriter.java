@@ -1,17 +1,14 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.received.Search;
 import dev.rensa.wallet.transfer.FollowedBlock;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,27 +19,35 @@ import java.util.Map;
  */
 final class IncomeWriter {
 
-    /** Rows looked up at once. */
-    private static final int CHUNK = 500;
+    private static final String INSERT_EVENT = Sql.insert(
+            "received_event",
+            "seq, network, payment_id, at, height, position, block, block_at, state, version, untimed");
 
-    private final Connection connection;
+    private final Sql sql;
     private final BlockHash network;
     private final Income income;
 
     /** New payments at or below this height are final immediately. */
     private long deepEnough = -1;
 
-    IncomeWriter(Connection connection, BlockHash network, Income income) {
-        this.connection = connection;
+    IncomeWriter(Sql sql, BlockHash network, Income income) {
+        this.sql = sql;
         this.network = network;
         this.income = income;
     }
 
     /** Writes payments from newly connected blocks. */
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        orphan(forkHeight, connected);
+        step(
+                ReceivedState.ORPHANED,
+                "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
+                List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
         mine();
-        settle(connected.isEmpty() ? forkHeight : connected.getLast().height());
+        long finalHeight = FollowedBlockRows.tipHeight(forkHeight, connected) - income.confirmations() + 1;
+        step(
+                ReceivedState.FINAL,
+                "network = ? AND state = 'mined' AND height <= ?",
+                List.of(network.toHex(), finalHeight));
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
@@ -53,157 +58,85 @@ final class IncomeWriter {
                 ? "DELETE FROM received_search WHERE network = ? AND request = ?"
                 : "UPDATE received_search SET next_height = " + progress.nextHeight() + ", end_height = "
                         + progress.endHeight() + " WHERE network = ? AND request = ?";
-        try (PreparedStatement statement = connection.prepareStatement(change)) {
-            statement.setString(1, network.toHex());
-            statement.setLong(2, progress.request());
-            statement.executeUpdate();
-        }
+        sql.update(change, network.toHex(), progress.request());
     }
 
     private void mine() throws SQLException {
-        int size = income.payments().size();
-        for (int from = 0; from < size; from += CHUNK) {
-            mine(income.payments().subList(from, Math.min(size, from + CHUNK)));
+        for (List<ReceivedPayment> chunk : Sql.chunks(income.payments())) {
+            mine(chunk);
         }
-    }
-
-    private void orphan(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        String others = " AND block <> ?".repeat(connected.size());
-        step(
-                ReceivedState.ORPHANED,
-                "network = ? AND height > ? AND state <> 'orphaned'" + others,
-                (statement, first) -> {
-                    statement.setString(first, network.toHex());
-                    statement.setLong(first + 1, forkHeight);
-                    for (int i = 0; i < connected.size(); i++) {
-                        statement.setString(
-                                first + 2 + i, connected.get(i).hash().toHex());
-                    }
-                });
-    }
-
-    private void settle(long tipHeight) throws SQLException {
-        step(ReceivedState.FINAL, "network = ? AND state = 'mined' AND height <= ?", (statement, first) -> {
-            statement.setString(first, network.toHex());
-            statement.setLong(first + 1, tipHeight - income.confirmations() + 1);
-        });
     }
 
     /** New payments, and undone payments that were mined again. */
     private void mine(List<ReceivedPayment> payments) throws SQLException {
         Map<String, Known> known = known(payments);
-        List<ReceivedPayment> entered = new ArrayList<>();
-        try (PreparedStatement insert = connection.prepareStatement(ReceivedRows.INSERT);
-                PreparedStatement update = connection.prepareStatement(ReceivedRows.UPDATE)) {
-            for (ReceivedPayment payment : payments) {
-                Known before = known.get(payment.id().toHex());
-                if (before == null && payment.height() <= deepEnough) {
-                    ReceivedRows.setInsert(insert, payment.settled(), income.atMillis());
-                    insert.addBatch();
-                } else if (before == null) {
-                    ReceivedRows.setInsert(insert, payment, income.atMillis());
-                    insert.addBatch();
-                    entered.add(payment);
-                } else if (!before.standsIn(payment.block())) {
-                    ReceivedPayment again = payment.minedAs(before.version() + 1);
-                    ReceivedRows.setUpdate(update, again, income.atMillis());
-                    update.addBatch();
-                    entered.add(again);
-                }
+        List<ReceivedPayment> inserted = new ArrayList<>();
+        List<ReceivedPayment> updated = new ArrayList<>();
+        List<ReceivedPayment> announced = new ArrayList<>();
+        for (ReceivedPayment payment : payments) {
+            Known before = known.get(payment.id().toHex());
+            if (before == null && payment.height() <= deepEnough) {
+                inserted.add(payment.settled());
+            } else if (before == null) {
+                inserted.add(payment);
+                announced.add(payment);
+            } else if (!before.isIn(payment.block())) {
+                ReceivedPayment again = payment.minedAs(before.version() + 1);
+                updated.add(again);
+                announced.add(again);
             }
-            insert.executeBatch();
-            update.executeBatch();
         }
-        tell(entered);
+        long now = income.atMillis();
+        sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
+        sql.batch(ReceivedRows.UPDATE, updated, payment -> ReceivedRows.updateValues(payment, now));
+        JdbcTransferFeed.append(
+                sql,
+                INSERT_EVENT,
+                announced,
+                (payment, sequence) -> Sql.values(
+                        sequence, network.toHex(), payment.id().toHex(), now, ReceivedRows.mutable(payment), 1));
     }
 
     private record Known(ReceivedState state, String block, int version) {
-        boolean standsIn(BlockHash there) {
-            return state != ReceivedState.ORPHANED && block.equals(there.toHex());
+        boolean isIn(BlockHash other) {
+            return state != ReceivedState.ORPHANED && block.equals(other.toHex());
         }
     }
 
     private Map<String, Known> known(List<ReceivedPayment> payments) throws SQLException {
         Map<String, Known> known = new HashMap<>();
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT id, state, block, version FROM received_payment WHERE network = ? AND id IN ("
-                        + String.join(", ", Collections.nCopies(payments.size(), "?")) + ")")) {
-            query.setString(1, network.toHex());
-            for (int i = 0; i < payments.size(); i++) {
-                query.setString(2 + i, payments.get(i).id().toHex());
-            }
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    known.put(
-                            row.getString(1),
-                            new Known(ReceivedState.ofCode(row.getString(2)), row.getString(3), row.getInt(4)));
-                }
-            }
-        }
+        sql.forEach(
+                "SELECT id, state, block, version FROM received_payment WHERE network = ? AND id IN "
+                        + Sql.placeholders(payments.size()),
+                row -> known.put(
+                        row.getString(1),
+                        new Known(ReceivedState.ofCode(row.getString(2)), row.getString(3), row.getInt(4))),
+                network.toHex(),
+                payments.stream().map(payment -> payment.id().toHex()).toList());
         return known;
-    }
-
-    private void tell(List<ReceivedPayment> entered) throws SQLException {
-        if (entered.isEmpty()) {
-            return;
-        }
-        long seq = JdbcTransferFeed.take(connection, entered.size());
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO received_event (seq, network, payment_id, version, at, state, height, position, block,"
-                        + " block_at, untimed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1)")) {
-            for (ReceivedPayment payment : entered) {
-                insert.setLong(1, seq++);
-                insert.setString(2, network.toHex());
-                insert.setString(3, payment.id().toHex());
-                insert.setInt(4, payment.version());
-                insert.setLong(5, income.atMillis());
-                insert.setString(6, payment.state().code());
-                insert.setLong(7, payment.height());
-                insert.setInt(8, payment.position());
-                insert.setString(9, payment.block().toHex());
-                insert.setLong(10, payment.blockAtMillis());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
-    }
-
-    private interface Which {
-        void set(PreparedStatement statement, int first) throws SQLException;
     }
 
     /**
      * Updates the state of all matching rows without fetching them, because a deep reorganisation may undo very many.
      */
-    private void step(ReceivedState state, String condition, Which which) throws SQLException {
-        int count;
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT COUNT(*) FROM received_payment WHERE " + condition)) {
-            which.set(query, 1);
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                count = row.getInt(1);
-            }
-        }
+    private void step(ReceivedState state, String condition, List<Object> parameters) throws SQLException {
+        long count = sql.number("SELECT COUNT(*) FROM received_payment WHERE " + condition, parameters);
         if (count == 0) {
             return;
         }
-        long first = JdbcTransferFeed.take(connection, count);
-        try (PreparedStatement insert = connection.prepareStatement(
+        long first = JdbcTransferFeed.take(sql, count);
+        sql.update(
                 "INSERT INTO received_event (seq, network, payment_id, version, at, state, height, position, block,"
                         + " block_at, untimed) SELECT CAST(? AS BIGINT) + ROW_NUMBER() OVER (ORDER BY height, position, id),"
                         + " network, id, version + 1, CAST(? AS BIGINT), '" + state.code()
-                        + "', height, position, block, block_at, 1 FROM received_payment WHERE " + condition)) {
-            insert.setLong(1, first - 1);
-            insert.setLong(2, income.atMillis());
-            which.set(insert, 3);
-            insert.executeUpdate();
-        }
-        try (PreparedStatement update = connection.prepareStatement("UPDATE received_payment SET state = '"
-                + state.code() + "', version = version + 1, updated_at = ? WHERE " + condition)) {
-            update.setLong(1, income.atMillis());
-            which.set(update, 2);
-            update.executeUpdate();
-        }
+                        + "', height, position, block, block_at, 1 FROM received_payment WHERE " + condition,
+                first - 1,
+                income.atMillis(),
+                parameters);
+        sql.update(
+                "UPDATE received_payment SET state = '" + state.code()
+                        + "', version = version + 1, updated_at = ? WHERE " + condition,
+                income.atMillis(),
+                parameters);
     }
 }

@@ -1,16 +1,14 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.RejectedRowException;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
-import dev.rensa.wallet.transfer.RejectedRowException;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -79,10 +77,9 @@ public final class JdbcArchive implements Archive {
 
     @Override
     public String version() {
-        return database.queryOne(
+        return database.first(
                         "SELECT version FROM flyway_schema_history WHERE success AND version IS NOT NULL"
                                 + " ORDER BY installed_rank DESC LIMIT 1",
-                        statement -> {},
                         row -> row.getString(1))
                 .orElseThrow();
     }
@@ -100,14 +97,11 @@ public final class JdbcArchive implements Archive {
     @Override
     public void read(Reader reader) throws IOException {
         try {
-            database.snapshot(connection -> {
+            database.snapshot(sql -> {
                 for (String table : TABLES) {
-                    try {
-                        read(connection, table, reader);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
+                    read(sql, table, reader);
                 }
+                return true;
             });
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -117,16 +111,16 @@ public final class JdbcArchive implements Archive {
     @Override
     public Restored restore(Source source, Secrets secrets, long nowMillis) throws IOException {
         try {
-            return database.write("a restored wallet", connection -> {
+            return database.writeAndGet(sql -> {
                 try {
-                    keepWritersOut(connection);
-                    requireEmpty(connection);
-                    clear(connection);
-                    Writer writer = new Writer(database, connection, secrets);
+                    keepWritersOut(sql);
+                    requireEmpty(sql);
+                    clear(sql);
+                    Writer writer = new Writer(database, sql, secrets);
                     source.giveTo(writer);
                     writer.end();
-                    RestoredRows.mark(connection, nowMillis);
-                    return count(connection);
+                    RestoredRows.mark(sql, nowMillis);
+                    return count(sql);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -143,87 +137,74 @@ public final class JdbcArchive implements Archive {
      * Blocks other writers until the restore ends. Otherwise writes between the emptiness check and the deletion would
      * be lost silently. SQLite has only one writer.
      */
-    private void keepWritersOut(Connection connection) throws SQLException {
-        if (database.dialect().isShared()) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
-            }
+    private void keepWritersOut(Sql sql) throws SQLException {
+        if (database.isShared()) {
+            sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
         }
     }
 
-    private void requireEmpty(Connection connection) throws SQLException, BackupException {
-        require(connection, "SELECT COUNT(*) FROM wallet WHERE id <> 'faucet'", "wallets");
-        require(connection, "SELECT COUNT(*) FROM transfer", "transfers");
-        require(connection, "SELECT COUNT(*) FROM approval", "approvals");
-        require(connection, "SELECT COUNT(*) FROM contact", "entries in its address book");
-        require(connection, "SELECT COUNT(*) FROM webhook", "webhooks");
+    private void requireEmpty(Sql sql) throws SQLException, BackupException {
+        require(sql, "SELECT COUNT(*) FROM wallet WHERE id <> 'faucet'", "wallets");
+        require(sql, "SELECT COUNT(*) FROM transfer", "transfers");
+        require(sql, "SELECT COUNT(*) FROM approval", "approvals");
+        require(sql, "SELECT COUNT(*) FROM contact", "entries in its address book");
+        require(sql, "SELECT COUNT(*) FROM webhook", "webhooks");
         ReplicaId own = self.get();
-        if (database.dialect().isShared()) {
+        if (database.isShared()) {
             require(
-                    connection,
+                    sql,
                     "SELECT COUNT(*) FROM replica WHERE expires_at >= "
                             + database.dialect().nowMillis() + " AND id <> '" + (own == null ? "" : own.value()) + "'",
                     "other replicas (stop them and wait for rensa.wallet.lease)");
         }
     }
 
-    private static void require(Connection connection, String count, String what) throws SQLException, BackupException {
-        if (number(connection, count) > 0) {
+    private static void require(Sql sql, String count, String what) throws SQLException, BackupException {
+        if (sql.number(count) > 0) {
             throw new BackupException(
                     BackupException.NOT_EMPTY,
                     "this wallet has " + what + " already: restore the backup into a wallet with a new database");
         }
     }
 
-    private static int number(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getInt(1);
-        }
-    }
-
-    private static void clear(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            for (String table : TABLES.reversed()) {
-                if (!JOINED.contains(table)) {
-                    statement.executeUpdate("DELETE FROM " + table);
-                }
+    private static void clear(Sql sql) throws SQLException {
+        for (String table : TABLES.reversed()) {
+            if (!JOINED.contains(table)) {
+                sql.update("DELETE FROM " + table);
             }
         }
     }
 
-    private static Restored count(Connection connection) throws SQLException {
+    private static Restored count(Sql sql) throws SQLException {
         return new Restored(
-                number(connection, "SELECT COUNT(*) FROM wallet"),
-                number(connection, "SELECT COUNT(*) FROM transfer"),
-                number(connection, "SELECT COUNT(*) FROM transfer WHERE state = 'requested'"),
-                number(connection, "SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"));
+                (int) sql.number("SELECT COUNT(*) FROM wallet"),
+                (int) sql.number("SELECT COUNT(*) FROM transfer"),
+                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state = 'requested'"),
+                (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"));
     }
 
-    private static void read(Connection connection, String table, Reader reader) throws SQLException, IOException {
-        try (Statement statement = connection.createStatement()) {
-            statement.setFetchSize(Database.SNAPSHOT_ROWS);
-            try (ResultSet rows = statement.executeQuery("SELECT * FROM " + table)) {
-                List<String> columns = columns(rows);
-                reader.table(table, columns);
-                while (rows.next()) {
-                    List<@Nullable Object> values = new ArrayList<>(columns.size());
-                    for (int i = 1; i <= columns.size(); i++) {
-                        values.add(rows.getObject(i));
-                    }
-                    reader.row(values);
-                }
+    private static void read(Sql sql, String table, Reader reader) throws SQLException {
+        List<String> columns = sql.columns(table);
+        unchecked(() -> reader.table(table, columns));
+        sql.forEach("SELECT " + String.join(", ", columns) + " FROM " + table, row -> {
+            List<@Nullable Object> values = new ArrayList<>(columns.size());
+            for (int i = 1; i <= columns.size(); i++) {
+                values.add(row.getObject(i));
             }
-        }
+            unchecked(() -> reader.row(values));
+        });
     }
 
-    private static List<String> columns(ResultSet rows) throws SQLException {
-        List<String> columns = new ArrayList<>();
-        for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-            columns.add(rows.getMetaData().getColumnName(i));
+    private interface Output {
+        void write() throws IOException;
+    }
+
+    private static void unchecked(Output output) {
+        try {
+            output.write();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return columns;
     }
 
     /** Writes rows as they come, a batch at a time. */
@@ -232,16 +213,16 @@ public final class JdbcArchive implements Archive {
         private static final int BATCH = 500;
 
         private final Database database;
-        private final Connection connection;
+        private final Sql sql;
         private final Secrets secrets;
         private final List<List<@Nullable Object>> waiting = new ArrayList<>();
         private String table = "";
         private List<String> columns = List.of();
         private int tables;
 
-        private Writer(Database database, Connection connection, Secrets secrets) {
+        private Writer(Database database, Sql sql, Secrets secrets) {
             this.database = database;
-            this.connection = connection;
+            this.sql = sql;
             this.secrets = secrets;
         }
 
@@ -294,9 +275,8 @@ public final class JdbcArchive implements Archive {
         }
 
         private Set<String> known(String name) throws IOException {
-            try (Statement statement = connection.createStatement();
-                    ResultSet none = statement.executeQuery("SELECT * FROM " + name + " WHERE 1 = 0")) {
-                return new HashSet<>(columns(none));
+            try {
+                return new HashSet<>(sql.columns(name));
             } catch (SQLException e) {
                 throw new IOException("the tables of this wallet cannot be read", e);
             }
@@ -306,19 +286,12 @@ public final class JdbcArchive implements Archive {
             if (waiting.isEmpty()) {
                 return;
             }
-            String sql = "INSERT INTO " + table + " (" + String.join(", ", columns) + ") VALUES ("
-                    + String.join(", ", columns.stream().map(column -> "?").toList()) + ")"
+            String insert = Sql.insert(table, String.join(", ", columns))
                     + (JOINED.contains(table) ? " ON CONFLICT DO NOTHING" : "");
-            try (PreparedStatement insert = connection.prepareStatement(sql)) {
-                for (List<@Nullable Object> values : waiting) {
-                    for (int i = 0; i < values.size(); i++) {
-                        insert.setObject(i + 1, values.get(i));
-                    }
-                    insert.addBatch();
-                }
-                insert.executeBatch();
+            try {
+                sql.batch(insert, waiting, values -> values);
             } catch (SQLException e) {
-                throw database.failed("rows of " + table, e);
+                throw database.writeFailed(e);
             }
             waiting.clear();
         }

@@ -1,14 +1,18 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
 /** The address book in a table. */
+@Singleton
 public final class JdbcContactStore implements ContactStore {
 
     private static final String SELECT = "SELECT name, public_key, note, created_at FROM contact";
@@ -21,43 +25,34 @@ public final class JdbcContactStore implements ContactStore {
 
     @Override
     public Optional<Contact> find(String name) {
-        return database.read(sql -> sql.createQuery(SELECT + " WHERE name = :name")
-                .bind("name", name)
-                .map((row, _) -> read(row))
-                .findOne());
+        return database.first(SELECT + " WHERE name = ?", JdbcContactStore::read, name);
     }
 
     @Override
     public boolean put(Contact contact) {
-        return database.change("a contact", sql -> {
-            int others = sql.createQuery("SELECT COUNT(*) FROM contact WHERE name <> :name")
-                    .bind("name", contact.name())
-                    .mapTo(int.class)
-                    .one();
-            if (others >= Contact.MAX_CONTACTS) {
+        return database.writeAndGet(sql -> {
+            if (sql.number("SELECT COUNT(*) FROM contact WHERE name <> ?", contact.name()) >= Contact.MAX_CONTACTS) {
                 return false;
             }
-            sql.createUpdate("INSERT INTO contact (name, public_key, note, created_at) VALUES (:name, :key, :note,"
-                            + " :createdAtMillis) ON CONFLICT (name) DO UPDATE SET public_key = :key, note = :note")
-                    .bind("name", contact.name())
-                    .bind("key", contact.key().toHex())
-                    .bind("note", contact.note())
-                    .bind("createdAtMillis", contact.createdAtMillis())
-                    .execute();
+            sql.update(
+                    Sql.insert("contact", "name, public_key, note, created_at")
+                            + " ON CONFLICT (name) DO UPDATE SET public_key = excluded.public_key, note = excluded.note",
+                    contact.name(),
+                    contact.key().toHex(),
+                    contact.note(),
+                    contact.createdAtMillis());
             return true;
         });
     }
 
     @Override
     public boolean remove(String name) {
-        return database.change("a contact", sql -> sql.execute("DELETE FROM contact WHERE name = ?", name) == 1);
+        return database.update("DELETE FROM contact WHERE name = ?", name) == 1;
     }
 
     @Override
     public List<Contact> list() {
-        return database.read(sql -> sql.createQuery(SELECT + " ORDER BY name")
-                .map((row, _) -> read(row))
-                .list());
+        return database.query(SELECT + " ORDER BY name", JdbcContactStore::read);
     }
 
     private static Contact read(ResultSet row) throws SQLException {

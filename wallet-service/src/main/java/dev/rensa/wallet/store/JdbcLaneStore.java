@@ -2,16 +2,16 @@ package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.LaneStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -19,55 +19,43 @@ import java.util.Set;
  * lanes with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after its
  * deletion.
  */
+@Singleton
 public final class JdbcLaneStore implements LaneStore {
 
-    private final Database database;
+    private final WalletDatabase database;
 
-    public JdbcLaneStore(Database database) {
+    public JdbcLaneStore(WalletDatabase database) {
         this.database = database;
     }
 
     @Override
     public boolean isShared() {
-        return database.dialect().isShared();
+        return database.isShared();
     }
 
     @Override
     public void join(ReplicaId replica, Duration lease) {
-        database.write("a replica", connection -> {
-            if (isShared()) {
-                removeExpired(connection);
-            } else {
-                try (PreparedStatement delete = connection.prepareStatement("DELETE FROM replica")) {
-                    delete.executeUpdate();
-                }
-            }
-            try (PreparedStatement insert =
-                    connection.prepareStatement("INSERT INTO replica (id, lease_millis, expires_at) VALUES (?, ?, ? + "
-                            + database.dialect().nowMillis() + ")")) {
-                insert.setString(1, replica.value());
-                insert.setLong(2, lease.toMillis());
-                insert.setLong(3, lease.toMillis());
-                return insert.executeUpdate();
-            }
+        database.write(sql -> {
+            sql.update(isShared() ? deleteExpired() : "DELETE FROM replica");
+            sql.update(
+                    "INSERT INTO replica (id, lease_millis, expires_at) VALUES (?, ?, ? + "
+                            + database.dialect().nowMillis() + ")",
+                    replica.value(),
+                    lease.toMillis(),
+                    lease.toMillis());
         });
     }
 
     @Override
     public void leave(ReplicaId replica) {
         database.fence().forget(replica);
-        database.write("a replica", connection -> {
-            try (PreparedStatement delete = connection.prepareStatement("DELETE FROM replica WHERE id = ?")) {
-                delete.setString(1, replica.value());
-                return delete.executeUpdate();
-            }
-        });
+        database.update("DELETE FROM replica WHERE id = ?", replica.value());
     }
 
     @Override
     public boolean renew(ReplicaId replica) {
         try {
-            return database.fence().write(replica, "a lease", connection -> true);
+            return database.fence().writeAndGet(replica, _ -> true);
         } catch (LostLeaseException e) {
             return false;
         }
@@ -75,42 +63,31 @@ public final class JdbcLaneStore implements LaneStore {
 
     @Override
     public void removeExpired() {
-        database.write("leases", this::removeExpired);
+        database.update(deleteExpired());
     }
 
     @Override
     public void adopt(BlockHash network, ReplicaId replica) {
-        database.fence().write(replica, "lanes", connection -> {
-            try (PreparedStatement insert = connection.prepareStatement("INSERT INTO lane (network, sender, holder)"
-                    + " SELECT DISTINCT network, sender, CAST(? AS VARCHAR(36)) FROM transfer"
-                    + " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
-                    + " AND NOT EXISTS (SELECT 1 FROM lane"
-                    + " WHERE lane.network = transfer.network AND lane.sender = transfer.sender)"
-                    + " ON CONFLICT (network, sender) DO NOTHING")) {
-                insert.setString(1, replica.value());
-                insert.setString(2, network.toHex());
-                return insert.executeUpdate();
-            }
-        });
+        String insert = "INSERT INTO lane (network, sender, holder)"
+                + " SELECT DISTINCT network, sender, CAST(? AS VARCHAR(36)) FROM transfer"
+                + " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
+                + " AND NOT EXISTS (SELECT 1 FROM lane"
+                + " WHERE lane.network = transfer.network AND lane.sender = transfer.sender)"
+                + " ON CONFLICT (network, sender) DO NOTHING";
+        database.fence().write(replica, sql -> sql.update(insert, replica.value(), network.toHex()));
     }
 
     @Override
     public Set<PublicKey> claim(BlockHash network, ReplicaId replica, Collection<PublicKey> senders) {
-        return database.fence().write(replica, "lanes", connection -> {
+        String insert = Sql.insert("lane", "network, sender, holder") + " ON CONFLICT (network, sender) DO NOTHING";
+        // A fixed order prevents deadlocks between replicas that claim the same senders.
+        List<PublicKey> sorted =
+                senders.stream().sorted(Comparator.comparing(PublicKey::toHex)).toList();
+        return database.fence().writeAndGet(replica, sql -> {
             Set<PublicKey> claimed = new HashSet<>();
-            try (PreparedStatement insert =
-                    connection.prepareStatement("INSERT INTO lane (network, sender, holder) VALUES (?, ?, ?)"
-                            + " ON CONFLICT (network, sender) DO NOTHING")) {
-                // A fixed order prevents deadlocks between replicas that claim the same lanes.
-                for (PublicKey sender : senders.stream()
-                        .sorted(Comparator.comparing(PublicKey::toHex))
-                        .toList()) {
-                    insert.setString(1, network.toHex());
-                    insert.setString(2, sender.toHex());
-                    insert.setString(3, replica.value());
-                    if (insert.executeUpdate() == 1) {
-                        claimed.add(sender);
-                    }
+            for (PublicKey sender : sorted) {
+                if (sql.update(insert, network.toHex(), sender.toHex(), replica.value()) == 1) {
+                    claimed.add(sender);
                 }
             }
             return claimed;
@@ -121,33 +98,20 @@ public final class JdbcLaneStore implements LaneStore {
     public Set<PublicKey> held(BlockHash network, ReplicaId replica) {
         return Set.copyOf(database.query(
                 "SELECT sender FROM lane WHERE network = ? AND holder = ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, replica.value());
-                },
-                row -> PublicKey.fromHex(row.getString(1))));
+                row -> PublicKey.fromHex(row.getString(1)),
+                network.toHex(),
+                replica.value()));
     }
 
     @Override
     public void release(BlockHash network, ReplicaId replica, Collection<PublicKey> senders) {
-        database.write("lanes", connection -> {
-            try (PreparedStatement delete =
-                    connection.prepareStatement("DELETE FROM lane WHERE network = ? AND sender = ? AND holder = ?")) {
-                for (PublicKey sender : senders) {
-                    delete.setString(1, network.toHex());
-                    delete.setString(2, sender.toHex());
-                    delete.setString(3, replica.value());
-                    delete.addBatch();
-                }
-                return delete.executeBatch().length;
-            }
-        });
+        database.write(sql -> sql.batch(
+                "DELETE FROM lane WHERE network = ? AND sender = ? AND holder = ?",
+                senders,
+                sender -> Sql.values(network.toHex(), sender.toHex(), replica.value())));
     }
 
-    private int removeExpired(Connection connection) throws SQLException {
-        try (PreparedStatement delete = connection.prepareStatement(
-                "DELETE FROM replica WHERE expires_at < " + database.dialect().nowMillis())) {
-            return delete.executeUpdate();
-        }
+    private String deleteExpired() {
+        return "DELETE FROM replica WHERE expires_at < " + database.dialect().nowMillis();
     }
 }

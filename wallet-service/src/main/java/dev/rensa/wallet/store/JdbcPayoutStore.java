@@ -1,6 +1,7 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -10,80 +11,79 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.Transition;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Payouts and their lines in two tables. */
+@Singleton
 public final class JdbcPayoutStore implements PayoutStore {
 
     private static final String SELECT = "SELECT id, network, wallet_id, COALESCE(former_key, idempotency_key)"
             + " AS request_key, request_hash, created_at, line_count, total, chain FROM payout";
 
-    private final Database database;
-    private final JdbcTransferStore transfers;
+    private final WalletDatabase database;
 
-    public JdbcPayoutStore(Database database, JdbcTransferStore transfers) {
+    public JdbcPayoutStore(WalletDatabase database) {
         this.database = database;
-        this.transfers = transfers;
     }
 
     @Override
     public void insert(ReplicaId replica, Payout payout, List<Transition> requested) {
-        database.fence().write(replica, "a payout", connection -> {
-            insert(connection, payout);
-            transfers.record(connection, requested);
-            insertLines(connection, payout, requested);
-            return true;
+        database.fence().write(replica, sql -> {
+            insert(sql, payout);
+            TransitionWriter.write(sql, database.dialect(), requested);
+            sql.batch(
+                    Sql.insert("payout_line", "payout_id, line, transfer_id"),
+                    IntStream.range(0, requested.size()).boxed().toList(),
+                    line -> Sql.values(
+                            payout.id().value(),
+                            line,
+                            requested.get(line).after().id().value()));
         });
     }
 
     @Override
     public Optional<Payout> find(TransferId id) {
-        return database.queryOne(
-                SELECT + " WHERE id = ?", statement -> statement.setString(1, id.value()), JdbcPayoutStore::read);
+        return database.first(SELECT + " WHERE id = ?", JdbcPayoutStore::read, id.value());
     }
 
     @Override
     public Optional<Payout> findByIdempotencyKey(BlockHash network, WalletId wallet, String key) {
-        return database.read(sql -> sql.createQuery(
-                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND idempotency_key = :key")
-                .bind("network", network.toHex())
-                .bind("wallet", wallet.value())
-                .bind("key", key)
-                .map((row, _) -> read(row))
-                .findFirst());
+        return database.first(
+                SELECT + " WHERE network = ? AND wallet_id = ? AND idempotency_key = ?",
+                JdbcPayoutStore::read,
+                network.toHex(),
+                wallet.value(),
+                key);
     }
 
     @Override
     public List<Payout> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
-        return database.read(sql -> sql.createQuery(
-                        SELECT + " WHERE network = :network AND wallet_id = :wallet AND id < :before ORDER BY"
-                                + " id DESC LIMIT :limit")
-                .bind("network", network.toHex())
-                .bind("wallet", wallet.value())
-                .bind("before", before == null ? TransferRows.ABOVE_ALL_IDS : before.value())
-                .bind("limit", limit)
-                .map((row, _) -> read(row))
-                .list());
+        return database.query(
+                SELECT + " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
+                JdbcPayoutStore::read,
+                network.toHex(),
+                wallet.value(),
+                before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),
+                limit);
     }
 
     @Override
     public List<Transfer> lines(TransferId id, int from, int limit) {
-        return database.read(sql -> sql.createQuery(
-                        "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
-                                + " WHERE payout_id = :id AND line >= :from ORDER BY line LIMIT :limit")
-                .bind("id", id.value())
-                .bind("from", from)
-                .bind("limit", limit)
-                .map((row, _) -> TransferRows.read(row))
-                .list());
+        return database.query(
+                "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
+                        + " WHERE payout_id = ? AND line >= ? ORDER BY line LIMIT ?",
+                TransferRows::read,
+                id.value(),
+                from,
+                limit);
     }
 
     @Override
@@ -92,44 +92,31 @@ public final class JdbcPayoutStore implements PayoutStore {
         database.query(
                         "SELECT state, COUNT(*) FROM transfer JOIN payout_line ON transfer_id = id"
                                 + " WHERE payout_id = ? GROUP BY state",
-                        statement -> statement.setString(1, id.value()),
-                        row -> Map.entry(TransferState.ofCode(row.getString(1)), row.getInt(2)))
+                        row -> Map.entry(TransferState.ofCode(row.getString(1)), row.getInt(2)),
+                        id.value())
                 .forEach(state -> states.put(state.getKey(), state.getValue()));
         return states;
     }
 
-    private void insert(Connection connection, Payout payout) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO payout (id, network, wallet_id, idempotency_key, request_hash, created_at, line_count,"
-                        + " total) VALUES (?, ?, ?, ?, ?, ?, ?, ?)")) {
-            insert.setString(1, payout.id().value());
-            insert.setString(2, payout.network().toHex());
-            insert.setString(3, payout.wallet().value());
-            insert.setString(4, payout.idempotencyKey());
-            insert.setString(5, payout.requestHash());
-            insert.setLong(6, payout.createdAtMillis());
-            insert.setInt(7, payout.lines());
-            insert.setLong(8, payout.total());
-            insert.executeUpdate();
+    private void insert(Sql sql, Payout payout) throws SQLException {
+        try {
+            sql.update(
+                    Sql.insert(
+                            "payout",
+                            "id, network, wallet_id, idempotency_key, request_hash, created_at, line_count, total"),
+                    payout.id().value(),
+                    payout.network().toHex(),
+                    payout.wallet().value(),
+                    payout.idempotencyKey(),
+                    payout.requestHash(),
+                    payout.createdAtMillis(),
+                    payout.lines(),
+                    payout.total());
         } catch (SQLException e) {
             if (database.dialect().isDuplicate(e)) {
                 throw new RequestTakenException(e);
             }
             throw e;
-        }
-    }
-
-    private static void insertLines(Connection connection, Payout payout, List<Transition> requested)
-            throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO payout_line (payout_id, line, transfer_id) VALUES (?, ?, ?)")) {
-            for (int line = 0; line < requested.size(); line++) {
-                insert.setString(1, payout.id().value());
-                insert.setInt(2, line);
-                insert.setString(3, requested.get(line).after().id().value());
-                insert.addBatch();
-            }
-            insert.executeBatch();
         }
     }
 

@@ -3,15 +3,15 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.received.Search;
-import java.sql.PreparedStatement;
+import jakarta.inject.Singleton;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads received payments. {@link IncomeWriter} writes them. */
+@Singleton
 public final class JdbcReceivedStore implements ReceivedStore {
 
     private static final String SELECT = "SELECT " + ReceivedRows.SELECTED + " FROM received_payment";
@@ -32,17 +33,11 @@ public final class JdbcReceivedStore implements ReceivedStore {
 
     @Override
     public Map<PublicKey, Account> owners(Collection<PublicKey> keys) {
-        String places = String.join(", ", Collections.nCopies(keys.size(), "?"));
         return database
                 .query(
-                        JdbcWalletStore.SELECT_ACCOUNT + " WHERE public_key IN (" + places + ")",
-                        statement -> {
-                            int place = 1;
-                            for (PublicKey key : keys) {
-                                statement.setString(place++, key.toHex());
-                            }
-                        },
-                        JdbcWalletStore::readAccount)
+                        JdbcWalletStore.SELECT_ACCOUNT + " WHERE public_key IN " + Sql.placeholders(keys.size()),
+                        JdbcWalletStore::readAccount,
+                        keys.stream().map(PublicKey::toHex).toList())
                 .stream()
                 .collect(Collectors.toMap(Account::key, Function.identity()));
     }
@@ -55,94 +50,78 @@ public final class JdbcReceivedStore implements ReceivedStore {
             @Nullable ReceivedPayment before,
             int limit) {
         String owner = account == null ? "wallet_id" : "recipient";
-        String older = before == null ? "" : " AND (chain, height, position, id) < (:chain, :height, :position, :id)";
-        return database.read(sql -> {
-            var query = sql.createQuery(SELECT + " WHERE network = :network AND " + owner + " = :owner" + older
-                            + " ORDER BY chain DESC," + " height DESC, position DESC, id DESC LIMIT :limit")
-                    .bind("network", network.toHex())
-                    .bind("owner", account == null ? wallet.value() : account.toHex())
-                    .bind("limit", limit);
-            if (before != null) {
-                query.bind("chain", before.chain())
-                        .bind("height", before.height())
-                        .bind("position", before.position())
-                        .bind("id", before.id().toHex());
-            }
-            return query.map((row, _) -> ReceivedRows.read(row)).list();
-        });
+        String older = before == null ? "" : " AND (chain, height, position, id) < (?, ?, ?, ?)";
+        return database.query(
+                SELECT + " WHERE network = ? AND " + owner + " = ?" + older
+                        + " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT ?",
+                ReceivedRows::read,
+                network.toHex(),
+                account == null ? wallet.value() : account.toHex(),
+                before == null
+                        ? List.of()
+                        : List.of(
+                                before.chain(),
+                                before.height(),
+                                before.position(),
+                                before.id().toHex()),
+                limit);
     }
 
     @Override
     public Optional<Search> search(BlockHash network) {
-        return database.queryOne(
+        return database.first(
                 "SELECT request, next_height, end_height FROM received_search WHERE network = ?",
-                statement -> statement.setString(1, network.toHex()),
                 row -> new Search(
-                        row.getLong("request"), row.getLong("next_height"), NullableLong.get(row, "end_height")));
+                        row.getLong("request"), row.getLong("next_height"), Sql.nullableLong(row, "end_height")),
+                network.toHex());
     }
 
     @Override
     public void requestSearch(BlockHash network) {
-        request("VALUES (?, 1, " + Search.FIRST_HEIGHT + ")", upsert -> upsert.setString(1, network.toHex()));
+        request("VALUES (?, 1, " + Search.FIRST_HEIGHT + ")", network.toHex());
     }
 
     @Override
     public void requestSearches() {
         // Without the condition, SQLite would parse the next clause as part of a join.
-        request("SELECT hash, 1, " + Search.FIRST_HEIGHT + " FROM network WHERE TRUE", upsert -> {});
+        request("SELECT hash, 1, " + Search.FIRST_HEIGHT + " FROM network WHERE TRUE");
     }
 
-    private void request(String rows, Query.Parameters parameters) {
-        database.write("a search", connection -> {
-            try (PreparedStatement upsert =
-                    connection.prepareStatement("INSERT INTO received_search (network, request, next_height) " + rows
-                            + " ON CONFLICT (network) DO UPDATE SET request = received_search.request + 1,"
-                            + " next_height = excluded.next_height, end_height = NULL")) {
-                parameters.set(upsert);
-                return upsert.executeUpdate();
-            }
-        });
+    private void request(String rows, Object... parameters) {
+        database.update(
+                "INSERT INTO received_search (network, request, next_height) " + rows
+                        + " ON CONFLICT (network) DO UPDATE SET request = received_search.request + 1,"
+                        + " next_height = excluded.next_height, end_height = NULL",
+                parameters);
     }
 
     @Override
     public void requestAccountSearch(WalletId wallet) {
-        setUnsearched(wallet, 1);
+        database.update("UPDATE wallet SET unsearched = 1 WHERE id = ?", wallet.value());
     }
 
     @Override
     public List<WalletId> unsearchedWallets() {
-        return database.query(
-                "SELECT id FROM wallet WHERE unsearched = 1", statement -> {}, row -> new WalletId(row.getString(1)));
+        return database.query("SELECT id FROM wallet WHERE unsearched = 1", row -> new WalletId(row.getString(1)));
     }
 
     @Override
     public void endAccountSearch(WalletId wallet) {
-        setUnsearched(wallet, 0);
-    }
-
-    private void setUnsearched(WalletId wallet, int unsearched) {
-        database.change(
-                "a search",
-                sql -> sql.createUpdate("UPDATE wallet SET unsearched = :unsearched WHERE id = :id")
-                        .bind("unsearched", unsearched)
-                        .bind("id", wallet.value())
-                        .execute());
+        database.update("UPDATE wallet SET unsearched = 0 WHERE id = ?", wallet.value());
     }
 
     @Override
     public boolean hasAccounts() {
-        return database.queryOne("SELECT 1 FROM account LIMIT 1", statement -> {}, row -> 1)
-                .isPresent();
+        return database.number("SELECT 1 FROM account LIMIT 1") == 1;
     }
 
     @Override
     public Optional<ReceivedPayment> find(BlockHash network, WalletId wallet, Hash id) {
-        return database.read(
-                sql -> sql.createQuery(SELECT + " WHERE network = :network AND id = :id AND wallet_id = :wallet")
-                        .bind("network", network.toHex())
-                        .bind("id", id.toHex())
-                        .bind("wallet", wallet.value())
-                        .map((row, _) -> ReceivedRows.read(row))
-                        .findOne());
+        return database.first(
+                SELECT + " WHERE network = ? AND id = ? AND wallet_id = ?",
+                ReceivedRows::read,
+                network.toHex(),
+                id.toHex(),
+                wallet.value());
     }
 }

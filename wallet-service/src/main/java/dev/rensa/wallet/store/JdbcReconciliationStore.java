@@ -3,7 +3,8 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Findings;
@@ -11,14 +12,12 @@ import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transition;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -27,20 +26,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Unknown transactions and divergences, and what the other tables say about nonces and blocks. */
+@Singleton
 public final class JdbcReconciliationStore implements ReconciliationStore {
 
     /** The columns that {@link #readDivergence} reads. */
     static final String SELECT_DIVERGENCE = "SELECT seq, network, at, type, height, block, detail FROM divergence";
 
-    /** Values per query, well below the limits of both databases. */
-    private static final int MAX_ASKED = 500;
-
     /** One statement, so that a transfer is found also while it becomes final. */
     private static final String BY_NONCES = """
-        SELECT transaction_id FROM transfer WHERE network = :network AND sender = :sender
-            AND nonce BETWEEN :low AND :high AND state IN ('reserved', 'signed', 'submitted', 'mined')
-        UNION ALL SELECT transaction_id FROM transfer WHERE network = :network AND sender = :sender
-            AND nonce BETWEEN :low AND :high AND state = 'final'
+        SELECT transaction_id FROM transfer WHERE network = ? AND sender = ?
+            AND nonce BETWEEN ? AND ? AND state IN ('reserved', 'signed', 'submitted', 'mined')
+        UNION ALL SELECT transaction_id FROM transfer WHERE network = ? AND sender = ?
+            AND nonce BETWEEN ? AND ? AND state = 'final'
         """;
 
     /** Each with the network and a list of transaction ids as its parameters. */
@@ -58,69 +55,62 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     /** Runs in the transaction that writes the blocks. */
-    static void write(Connection connection, BlockHash network, Findings findings) throws SQLException {
+    static void write(Sql sql, BlockHash network, Findings findings) throws SQLException {
         if (findings.divergences().isEmpty()) {
             return;
         }
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO unknown_transaction"
-                + " (id, network, sender, recipient, raw) VALUES (?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING")) {
-            for (Transaction transaction : findings.unknown()) {
-                insert.setString(1, transaction.id().toHex());
-                insert.setString(2, network.toHex());
-                insert.setString(3, transaction.sender().toHex());
-                insert.setString(4, transaction.recipient().toHex());
-                insert.setString(5, HexFormat.of().formatHex(transaction.toBytes()));
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO divergence (seq, network, at, type, height, block, detail) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
-            for (Divergence divergence : findings.divergences()) {
-                insert.setLong(1, JdbcTransferFeed.take(connection, 1));
-                insert.setString(2, network.toHex());
-                insert.setLong(3, divergence.atMillis());
-                insert.setString(4, divergence.type().code());
-                insert.setLong(5, divergence.block().height());
-                insert.setString(6, divergence.block().hash().toHex());
-                insert.setString(7, divergence.detail());
-                insert.executeUpdate();
-            }
-        }
+        sql.batch(
+                Sql.insert("unknown_transaction", "id, network, sender, recipient, raw")
+                        + " ON CONFLICT (id) DO NOTHING",
+                findings.unknown(),
+                transaction -> Sql.values(
+                        transaction.id().toHex(),
+                        network.toHex(),
+                        transaction.sender().toHex(),
+                        transaction.recipient().toHex(),
+                        TransferRows.encode(transaction)));
+        JdbcTransferFeed.append(
+                sql,
+                Sql.insert("divergence", "seq, network, at, type, height, block, detail"),
+                findings.divergences(),
+                (divergence, sequence) -> Sql.values(
+                        sequence,
+                        network.toHex(),
+                        divergence.atMillis(),
+                        divergence.type().code(),
+                        divergence.block().height(),
+                        divergence.block().hash().toHex(),
+                        divergence.detail()));
     }
 
     /** Runs in the transaction that writes the steps. */
-    static void forgetRecognised(Connection connection, List<Transition> transitions) throws SQLException {
+    static void forgetRecognised(Sql sql, List<Transition> transitions) throws SQLException {
         for (Transition transition : transitions) {
             Transaction transaction = transition.after().transaction();
             if (transition.recognises() && transaction != null) {
-                try (PreparedStatement delete =
-                        connection.prepareStatement("DELETE FROM unknown_transaction WHERE id = ?")) {
-                    delete.setString(1, transaction.id().toHex());
-                    delete.executeUpdate();
-                }
+                sql.update(
+                        "DELETE FROM unknown_transaction WHERE id = ?",
+                        transaction.id().toHex());
             }
         }
     }
 
     @Override
     public long nonceAfterFinal(BlockHash network, PublicKey sender) {
-        return database.queryOne(
-                        "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
-                                + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
-                        texts(List.of(network.toHex(), sender.toHex())),
-                        row -> row.getLong(1))
-                .orElse(0L);
+        return database.number(
+                "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
+                        + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
+                network.toHex(),
+                sender.toHex());
     }
 
     @Override
     public long nonceAfterOpen(BlockHash network, PublicKey sender) {
-        return database.queryOne(
-                        "SELECT COALESCE(MAX(nonce) + 1, 0) FROM transfer WHERE network = ? AND sender = ?"
-                                + " AND state IN ('reserved', 'signed', 'submitted', 'mined')",
-                        texts(List.of(network.toHex(), sender.toHex())),
-                        row -> row.getLong(1))
-                .orElse(0L);
+        return database.number(
+                "SELECT COALESCE(MAX(nonce) + 1, 0) FROM transfer WHERE network = ? AND sender = ?"
+                        + " AND state IN ('reserved', 'signed', 'submitted', 'mined')",
+                network.toHex(),
+                sender.toHex());
     }
 
     @Override
@@ -150,21 +140,16 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     private List<String> withNonces(BlockHash network, PublicKey sender, LongSummaryStatistics nonces) {
-        return database.read(sql -> sql.createQuery(BY_NONCES)
-                .bind("network", network.toHex())
-                .bind("sender", sender.toHex())
-                .bind("low", nonces.getMin())
-                .bind("high", nonces.getMax())
-                .map((row, _) -> String.valueOf(row.getString(1)))
-                .list());
+        List<Object> range = List.of(network.toHex(), sender.toHex(), nonces.getMin(), nonces.getMax());
+        return database.query(BY_NONCES, row -> String.valueOf(row.getString(1)), range, range);
     }
 
     @Override
     public Set<PublicKey> sendersOfUnknown(BlockHash network) {
         return Set.copyOf(database.query(
                 "SELECT DISTINCT sender FROM unknown_transaction WHERE network = ?",
-                texts(List.of(network.toHex())),
-                row -> PublicKey.fromHex(row.getString(1))));
+                row -> PublicKey.fromHex(row.getString(1)),
+                network.toHex()));
     }
 
     @Override
@@ -174,16 +159,16 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         List.of(network.toHex(), sender.toHex()),
                         recipients.stream().map(PublicKey::toHex).toList())
                 .stream()
-                .map(raw -> Transaction.decode(HexFormat.of().parseHex(raw)))
+                .map(TransferRows::decode)
                 .toList();
     }
 
     @Override
     public Optional<DivergenceNotice> lastDivergence(BlockHash network) {
-        return database.queryOne(
+        return database.first(
                 SELECT_DIVERGENCE + " WHERE network = ? ORDER BY seq DESC LIMIT 1",
-                texts(List.of(network.toHex())),
-                JdbcReconciliationStore::readDivergence);
+                JdbcReconciliationStore::readDivergence,
+                network.toHex());
     }
 
     @Override
@@ -200,13 +185,11 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     }
 
     private Optional<FollowedBlock> highest(String select, BlockHash network, long height) {
-        return database.queryOne(
+        return database.first(
                 select + " network = ? AND height <= ? ORDER BY height DESC LIMIT 1",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setLong(2, height);
-                },
-                row -> new FollowedBlock(row.getLong(1), BlockHash.fromHex(row.getString(2))));
+                FollowedBlockRows::read,
+                network.toHex(),
+                height);
     }
 
     static DivergenceNotice readDivergence(ResultSet row) throws SQLException {
@@ -223,21 +206,9 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     /** Runs a query that ends with {@code IN} for any number of values, and returns its first column. */
     private List<String> among(String query, List<String> first, List<String> values) {
         List<String> found = new ArrayList<>();
-        for (int from = 0; from < values.size(); from += MAX_ASKED) {
-            List<String> asked = values.subList(from, Math.min(values.size(), from + MAX_ASKED));
-            found.addAll(database.query(
-                    query + "(?" + ", ?".repeat(asked.size() - 1) + ")",
-                    texts(Stream.concat(first.stream(), asked.stream()).toList()),
-                    row -> row.getString(1)));
+        for (List<String> chunk : Sql.chunks(values)) {
+            found.addAll(database.query(query + Sql.placeholders(chunk.size()), row -> row.getString(1), first, chunk));
         }
         return found;
-    }
-
-    private static Query.Parameters texts(List<String> values) {
-        return statement -> {
-            for (int i = 0; i < values.size(); i++) {
-                statement.setString(i + 1, values.get(i));
-            }
-        };
     }
 }

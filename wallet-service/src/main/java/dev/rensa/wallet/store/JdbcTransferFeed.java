@@ -3,37 +3,38 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.ReceivedNotice;
-import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferFeed;
-import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferNotice;
 import dev.rensa.wallet.transfer.TransferState;
+import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads events by sequence number. Numbers come from one row that stays locked until the commit, so they become visible
  * in order even with several writers.
  */
+@Singleton
 public final class JdbcTransferFeed implements TransferFeed {
 
     private static final String SUBJECT_TAG = "rensa/event";
@@ -74,43 +75,42 @@ public final class JdbcTransferFeed implements TransferFeed {
      * Allocates event numbers and returns the first. Call it at the end of the transaction, just before writing the
      * events.
      */
-    static long take(Connection connection, int count) throws SQLException {
-        try (PreparedStatement update =
-                connection.prepareStatement("UPDATE event_counter SET last = last + ? WHERE id = 1 RETURNING last")) {
-            update.setInt(1, count);
-            try (ResultSet row = update.executeQuery()) {
-                if (!row.next()) {
-                    throw new SQLException("the counter of events is missing");
-                }
-                return row.getLong(1) - count + 1;
-            }
+    static long take(Sql sql, long count) throws SQLException {
+        long last = sql.first(
+                        "UPDATE event_counter SET last = last + ? WHERE id = 1 RETURNING last",
+                        row -> row.getLong(1),
+                        count)
+                .orElseThrow(() -> new SQLException("the counter of events is missing"));
+        return last - count + 1;
+    }
+
+    /** Inserts one event per item, each with the next number. */
+    static <T> void append(Sql sql, String insert, List<T> items, BiFunction<T, Long, List<@Nullable Object>> values)
+            throws SQLException {
+        if (!items.isEmpty()) {
+            AtomicLong next = new AtomicLong(take(sql, items.size()));
+            sql.batch(insert, items, item -> values.apply(item, next.getAndIncrement()));
         }
     }
 
     @Override
     public long last() {
-        return database.queryOne("SELECT last FROM event_counter WHERE id = 1", statement -> {}, row -> row.getLong(1))
-                .orElse(0L);
+        return database.number("SELECT last FROM event_counter WHERE id = 1");
     }
 
     @Override
     public long epoch() {
-        return database.queryOne("SELECT epoch FROM event_counter WHERE id = 1", statement -> {}, row -> row.getLong(1))
-                .orElse(0L);
+        return database.number("SELECT epoch FROM event_counter WHERE id = 1");
     }
 
     @Override
     public long timeOf(long sequence) {
-        return database.queryOne(
-                        "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
-                                + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
-                        statement -> {
-                            statement.setLong(1, sequence);
-                            statement.setLong(2, sequence);
-                            statement.setLong(3, sequence);
-                        },
-                        row -> row.getLong(1))
-                .orElse(0L);
+        return database.number(
+                "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
+                        + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
+                sequence,
+                sequence,
+                sequence);
     }
 
     @Override
@@ -132,22 +132,22 @@ public final class JdbcTransferFeed implements TransferFeed {
     }
 
     private List<TransferNotice> transfers(long above, long upTo, Filter filter, int limit) {
-        Wanted wanted = new Wanted();
-        wanted.among("transfer_event.state", filter, NoticeType::transferState, TransferState::code);
+        Conditions conditions = new Conditions();
+        conditions.among("transfer_event.state", filter, NoticeType::transferState, TransferState::code);
         if (filter.wallet() != null) {
-            wanted.is("wallet_id", filter.wallet().value());
+            conditions.is("wallet_id", filter.wallet().value());
         }
         if (filter.transfer() != null) {
-            wanted.is("transfer_id", filter.transfer().value());
+            conditions.is("transfer_id", filter.transfer().value());
         }
-        return query(SELECT, above, upTo, wanted, limit, JdbcTransferFeed::read);
+        return query(SELECT, above, upTo, conditions, limit, JdbcTransferFeed::read);
     }
 
     private List<ReceivedNotice> received(long above, long upTo, Filter filter, int limit) {
-        Wanted wanted = new Wanted();
-        wanted.among("received_event.state", filter, NoticeType::receivedState, ReceivedState::code);
+        Conditions conditions = new Conditions();
+        conditions.among("received_event.state", filter, NoticeType::receivedState, ReceivedState::code);
         if (filter.wallet() != null) {
-            wanted.is("wallet_id", filter.wallet().value());
+            conditions.is("wallet_id", filter.wallet().value());
         }
         if (filter.transfer() != null) {
             return List.of();
@@ -156,7 +156,7 @@ public final class JdbcTransferFeed implements TransferFeed {
                 SELECT_RECEIVED,
                 above,
                 upTo,
-                wanted,
+                conditions,
                 limit,
                 row -> new ReceivedNotice(
                         row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row), receivedName(row)));
@@ -167,14 +167,14 @@ public final class JdbcTransferFeed implements TransferFeed {
         if (filter.types().isEmpty() || filter.transfer() != null) {
             return List.of();
         }
-        Wanted wanted = new Wanted();
+        Conditions conditions = new Conditions();
         Set<NoticeType> all = NoticeType.named("chain");
-        wanted.among("type", filter, type -> Optional.of(type).filter(all::contains), NoticeType::code);
+        conditions.among("type", filter, type -> Optional.of(type).filter(all::contains), NoticeType::code);
         return query(
                 JdbcReconciliationStore.SELECT_DIVERGENCE,
                 above,
                 upTo,
-                wanted,
+                conditions,
                 limit,
                 JdbcReconciliationStore::readDivergence);
     }
@@ -219,27 +219,24 @@ public final class JdbcTransferFeed implements TransferFeed {
         return name(row, id, subject, row.getLong("repeats"));
     }
 
-    private <T> List<T> query(String select, long above, long upTo, Wanted wanted, int limit, Query.Row<T> row) {
-        return wanted.isNothing
+    private <T> List<T> query(
+            String select, long above, long upTo, Conditions conditions, int limit, Sql.RowMapper<T> row) {
+        return conditions.matchesNothing
                 ? List.of()
                 : database.query(
-                        select + " WHERE seq > ? AND seq <= ?" + wanted.sql + " ORDER BY seq LIMIT ?",
-                        statement -> {
-                            statement.setLong(1, above);
-                            statement.setLong(2, upTo);
-                            for (int i = 0; i < wanted.values.size(); i++) {
-                                statement.setString(3 + i, wanted.values.get(i));
-                            }
-                            statement.setInt(3 + wanted.values.size(), limit);
-                        },
-                        row);
+                        select + " WHERE seq > ? AND seq <= ?" + conditions.sql + " ORDER BY seq LIMIT ?",
+                        row,
+                        above,
+                        upTo,
+                        conditions.values,
+                        limit);
     }
 
     /** The conditions of a query and their parameters. */
-    private static final class Wanted {
+    private static final class Conditions {
         private final StringBuilder sql = new StringBuilder();
         private final List<String> values = new ArrayList<>();
-        private boolean isNothing;
+        private boolean matchesNothing;
 
         void is(String column, String value) {
             sql.append(" AND ").append(column).append(" = ?");
@@ -257,12 +254,8 @@ public final class JdbcTransferFeed implements TransferFeed {
                     .flatMap(Optional::stream)
                     .map(codeOf)
                     .toList();
-            isNothing = states.isEmpty();
-            sql.append(" AND ")
-                    .append(column)
-                    .append(" IN (")
-                    .append(String.join(", ", Collections.nCopies(states.size(), "?")))
-                    .append(')');
+            matchesNothing = states.isEmpty();
+            sql.append(" AND ").append(column).append(" IN ").append(Sql.placeholders(states.size()));
             values.addAll(states);
         }
     }
@@ -270,13 +263,7 @@ public final class JdbcTransferFeed implements TransferFeed {
     private static TransferNotice read(ResultSet row) throws SQLException {
         return new TransferNotice(
                 row.getLong("seq"),
-                new TransferEvent(
-                        new TransferId(row.getString("transfer_id")),
-                        row.getInt("version"),
-                        row.getLong("at"),
-                        TransferState.ofCode(row.getString("state")),
-                        row.getString("actor"),
-                        row.getString("cause")),
+                TransferRows.readEvent(row),
                 BlockHash.fromHex(row.getString("network")),
                 new WalletId(row.getString("wallet_id")),
                 row.getInt("account_index"),

@@ -3,31 +3,28 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.Search;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReplicaId;
-import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
+import jakarta.inject.Singleton;
 import java.math.BigInteger;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Transfers, their audit log, and the blocks that were followed. */
+@Singleton
 public final class JdbcTransferStore implements TransferStore {
 
     private static final String SELECT = "SELECT " + TransferRows.SELECTED + " FROM transfer";
@@ -55,12 +52,9 @@ public final class JdbcTransferStore implements TransferStore {
         WHERE network = of_network AND wallet_id = of_wallet AND idempotency_key = key
         """;
 
-    /** Keys per query, well below the limits of both databases. */
-    private static final int MAX_ASKED = 500;
+    private final WalletDatabase database;
 
-    private final Database database;
-
-    public JdbcTransferStore(Database database) {
+    public JdbcTransferStore(WalletDatabase database) {
         this.database = database;
     }
 
@@ -71,10 +65,7 @@ public final class JdbcTransferStore implements TransferStore {
 
     @Override
     public void record(ReplicaId replica, List<Transition> transitions) {
-        database.fence().write(replica, "steps of transfers", connection -> {
-            record(connection, transitions);
-            return true;
-        });
+        database.fence().write(replica, sql -> TransitionWriter.write(sql, database.dialect(), transitions));
     }
 
     @Override
@@ -87,54 +78,26 @@ public final class JdbcTransferStore implements TransferStore {
             Income income,
             Findings findings,
             List<Transition> transitions) {
-        database.fence().write(replica, "blocks", connection -> {
-            forget(connection, network, "height > ?", forkHeight);
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "INSERT INTO followed_block (network, height, hash) VALUES (?, ?, ?)")) {
-                for (FollowedBlock block : connected) {
-                    insert.setString(1, network.toHex());
-                    insert.setLong(2, block.height());
-                    insert.setString(3, block.hash().toHex());
-                    insert.addBatch();
-                }
-                insert.executeBatch();
-            }
-            long oldest =
-                    (connected.isEmpty() ? forkHeight : connected.getLast().height()) - MAX_FOLLOWED_BLOCKS;
-            if (oldest > 0) {
-                forget(connection, network, "height > 1 AND height <= ?", oldest);
-            }
-            try (PreparedStatement upsert =
-                    connection.prepareStatement("INSERT INTO network (hash, best_work) VALUES (?, ?)"
-                            + " ON CONFLICT (hash) DO UPDATE SET best_work = excluded.best_work")) {
-                upsert.setString(1, network.toHex());
-                upsert.setString(2, bestWork.toString());
-                upsert.executeUpdate();
-            }
-            record(connection, transitions);
-            new IncomeWriter(connection, network, income).write(forkHeight, connected);
+        database.fence().write(replica, sql -> {
+            FollowedBlockRows.replace(sql, network, forkHeight, connected, bestWork);
+            TransitionWriter.write(sql, database.dialect(), transitions);
+            new IncomeWriter(sql, network, income).write(forkHeight, connected);
             if (forkHeight == CHAIN_RESET) {
-                FormerChain.leave(connection, network);
+                FormerChain.leave(sql, network);
             }
-            FormerChain.rejoin(connection, network, connected);
-            JdbcReconciliationStore.write(connection, network, findings);
-            return true;
+            FormerChain.rejoin(sql, network, connected);
+            JdbcReconciliationStore.write(sql, network, findings);
         });
     }
 
     @Override
     public void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress) {
-        database.fence().write(replica, "payments in older blocks", connection -> {
-            new IncomeWriter(connection, network, found).writeFound(tipHeight, progress);
-            return true;
-        });
+        database.fence().write(replica, sql -> new IncomeWriter(sql, network, found).writeFound(tipHeight, progress));
     }
 
     @Override
     public Optional<Transfer> find(TransferId id) {
-        return database.queryOne(
-                        SELECT + " WHERE id = ?", statement -> statement.setString(1, id.value()), TransferRows::read)
-                .map(this::withFormer);
+        return withFormer(" WHERE id = ?", id.value()).stream().findFirst();
     }
 
     @Override
@@ -142,261 +105,131 @@ public final class JdbcTransferStore implements TransferStore {
         if (database.dialect() == Dialect.POSTGRESQL) {
             return database.query(
                     BY_KEYS_IN_POSTGRESQL,
-                    statement -> {
-                        statement.setString(1, network.toHex());
-                        statement.setString(2, wallet.value());
-                        statement.setObject(3, keys.stream().distinct().toArray(String[]::new));
-                    },
-                    TransferRows::read);
+                    TransferRows::read,
+                    network.toHex(),
+                    wallet.value(),
+                    keys.stream().distinct().toArray(String[]::new));
         }
         List<Transfer> found = new ArrayList<>();
-        for (int from = 0; from < keys.size(); from += MAX_ASKED) {
-            List<String> asked = keys.subList(from, Math.min(keys.size(), from + MAX_ASKED));
-            found.addAll(database.query(
-                    SELECT + " WHERE network = ? AND wallet_id = ? AND idempotency_key IN ("
-                            + String.join(", ", Collections.nCopies(asked.size(), "?")) + ")",
-                    statement -> {
-                        statement.setString(1, network.toHex());
-                        statement.setString(2, wallet.value());
-                        for (int i = 0; i < asked.size(); i++) {
-                            statement.setString(3 + i, asked.get(i));
-                        }
-                    },
-                    TransferRows::read));
+        for (List<String> chunk : Sql.chunks(keys)) {
+            found.addAll(select(
+                    " WHERE network = ? AND wallet_id = ? AND idempotency_key IN " + Sql.placeholders(chunk.size()),
+                    network.toHex(),
+                    wallet.value(),
+                    chunk));
         }
         return found;
     }
 
     @Override
     public List<Transfer> open(BlockHash network, ReplicaId holder) {
-        return withFormer(database.query(
-                SELECT + OPEN + HELD + " ORDER BY id",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, holder.value());
-                },
-                TransferRows::read));
+        return withFormer(OPEN + HELD + " ORDER BY id", network.toHex(), holder.value());
     }
 
     @Override
     public List<Transfer> open(BlockHash network, PublicKey sender) {
-        return withFormer(database.query(
-                SELECT + OPEN + " AND sender = ? ORDER BY id",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, sender.toHex());
-                },
-                TransferRows::read));
+        return withFormer(OPEN + " AND sender = ? ORDER BY id", network.toHex(), sender.toHex());
     }
 
     @Override
     public List<Transfer> requested(BlockHash network, ReplicaId holder) {
-        return database.query(
-                SELECT + " WHERE network = ? AND state = 'requested' AND COALESCE(reason_code, '') <> ?" + HELD
-                        + " ORDER BY id",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, Transfer.RESTORED);
-                    statement.setString(3, holder.value());
-                },
-                TransferRows::read);
+        return select(
+                " WHERE network = ? AND state = 'requested' AND COALESCE(reason_code, '') <> ?" + HELD + " ORDER BY id",
+                network.toHex(),
+                Transfer.RESTORED,
+                holder.value());
     }
 
     @Override
     public long promised(BlockHash network, PublicKey sender, long chainNextNonce) {
-        Query.Parameters account = statement -> {
-            statement.setString(1, network.toHex());
-            statement.setString(2, sender.toHex());
-            statement.setLong(3, chainNextNonce);
-        };
+        List<Object> account = List.of(network.toHex(), sender.toHex(), chainNextNonce);
         // Sums in two 32-bit halves, because the total can overflow a database integer.
-        BigInteger asked = database.queryOne(
+        BigInteger ordered = database.first(
                         "SELECT COALESCE(SUM((amount + fee) / 4294967296), 0), COALESCE(SUM((amount + fee) %"
                                 + " 4294967296), 0) FROM transfer" + PROMISED,
-                        account,
-                        row -> BigInteger.valueOf(row.getLong(1)).shiftLeft(32).add(BigInteger.valueOf(row.getLong(2))))
+                        row -> BigInteger.valueOf(row.getLong(1)).shiftLeft(32).add(BigInteger.valueOf(row.getLong(2))),
+                        account)
                 .orElse(BigInteger.ZERO);
-        BigInteger raised = withFormer(database.query(
-                        SELECT + PROMISED
-                                + " AND EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id)",
-                        account,
-                        TransferRows::read))
+        BigInteger raised = withFormer(
+                        PROMISED + " AND EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id)",
+                        account)
                 .stream()
                 .map(transfer -> BigInteger.valueOf(
                         transfer.cost() - transfer.order().cost().mon()))
                 .reduce(BigInteger.ZERO, BigInteger::add);
-        return asked.add(raised).min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
+        return ordered.add(raised).min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();
     }
 
     @Override
     public List<PublicKey> endedSenders(BlockHash network) {
         return database.query(
                 "SELECT DISTINCT sender FROM transfer" + ENDED,
-                statement -> statement.setString(1, network.toHex()),
-                row -> PublicKey.fromHex(row.getString(1)));
+                row -> PublicKey.fromHex(row.getString(1)),
+                network.toHex());
     }
 
     @Override
     public Optional<Transfer> findEnded(BlockHash network, TransactionId transaction) {
-        return database.queryOne(
-                        SELECT + ENDED + " AND (transaction_id = ? OR id IN" + FormerTransactions.HOLDER + ")",
-                        statement -> {
-                            statement.setString(1, network.toHex());
-                            statement.setString(2, transaction.toHex());
-                            statement.setString(3, transaction.toHex());
-                        },
-                        TransferRows::read)
-                .map(this::withFormer);
+        String condition = ENDED + " AND (transaction_id = ? OR id IN" + FormerTransactions.HOLDER + ")";
+        return withFormer(condition, network.toHex(), transaction.toHex(), transaction.toHex()).stream()
+                .findFirst();
     }
 
     @Override
     public Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
-        return database.queryOne(
-                        SELECT + " WHERE network = ? AND sender = ? AND state = 'final' AND chain = 0 AND nonce < ?"
-                                + " ORDER BY nonce DESC LIMIT 1",
-                        statement -> {
-                            statement.setString(1, network.toHex());
-                            statement.setString(2, sender.toHex());
-                            statement.setLong(3, belowNonce);
-                        },
-                        TransferRows::read)
-                .map(this::withFormer);
+        String condition = " WHERE network = ? AND sender = ? AND state = 'final' AND chain = 0 AND nonce < ?"
+                + " ORDER BY nonce DESC LIMIT 1";
+        return withFormer(condition, network.toHex(), sender.toHex(), belowNonce).stream()
+                .findFirst();
     }
 
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
-        return withFormer(database.query(
-                SELECT + " WHERE network = ? AND state = 'final' AND height > ? ORDER BY id",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setLong(2, height);
-                },
-                TransferRows::read));
+        return withFormer(" WHERE network = ? AND state = 'final' AND height > ? ORDER BY id", network.toHex(), height);
     }
 
     @Override
     public List<Transfer> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
-        String upper = before == null ? TransferRows.ABOVE_ALL_IDS : before.value();
-        return database.query(
-                SELECT + " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
-                statement -> {
-                    statement.setString(1, network.toHex());
-                    statement.setString(2, wallet.value());
-                    statement.setString(3, upper);
-                    statement.setInt(4, limit);
-                },
-                TransferRows::read);
+        return select(
+                " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
+                network.toHex(),
+                wallet.value(),
+                before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),
+                limit);
     }
 
     @Override
     public List<TransferEvent> history(TransferId id) {
         return database.query(
-                "SELECT version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ? ORDER BY version",
-                statement -> statement.setString(1, id.value()),
-                row -> new TransferEvent(
-                        id,
-                        row.getInt("version"),
-                        row.getLong("at"),
-                        TransferState.ofCode(row.getString("state")),
-                        row.getString("actor"),
-                        row.getString("cause")));
+                "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?"
+                        + " ORDER BY version",
+                TransferRows::readEvent,
+                id.value());
     }
 
     @Override
     public List<FollowedBlock> followed(BlockHash network) {
         return database.query(
                 "SELECT height, hash FROM followed_block WHERE network = ? ORDER BY height",
-                statement -> statement.setString(1, network.toHex()),
-                row -> new FollowedBlock(row.getLong("height"), BlockHash.fromHex(row.getString("hash"))));
+                FollowedBlockRows::read,
+                network.toHex());
     }
 
     @Override
     public BigInteger bestWork(BlockHash network) {
-        return database.queryOne(
+        return database.first(
                         "SELECT best_work FROM network WHERE hash = ?",
-                        statement -> statement.setString(1, network.toHex()),
-                        row -> new BigInteger(row.getString(1)))
+                        row -> new BigInteger(row.getString(1)),
+                        network.toHex())
                 .orElse(BigInteger.ZERO);
     }
 
-    private Transfer withFormer(Transfer transfer) {
-        return FormerTransactions.read(database, transfer);
+    private List<Transfer> select(String condition, Object... parameters) {
+        return database.query(SELECT + condition, TransferRows::read, parameters);
     }
 
-    private List<Transfer> withFormer(List<Transfer> transfers) {
-        return FormerTransactions.read(database, transfers);
-    }
-
-    private static void forget(Connection connection, BlockHash network, String which, long height)
-            throws SQLException {
-        try (PreparedStatement delete =
-                connection.prepareStatement("DELETE FROM followed_block WHERE network = ? AND " + which)) {
-            delete.setString(1, network.toHex());
-            delete.setLong(2, height);
-            delete.executeUpdate();
-        }
-    }
-
-    /** Within the transaction of another store. */
-    void record(Connection connection, List<Transition> transitions) throws SQLException {
-        List<TransferRows.Change> changes = TransferRows.changes(transitions);
-        // Existing transfers are written first, because one may release a nonce that a new transfer uses.
-        TransferUpdates.write(
-                connection,
-                database.dialect(),
-                changes.stream().filter(change -> !change.isNew()).toList());
-        insert(connection, changes.stream().filter(TransferRows.Change::isNew).toList());
-        for (Transition transition : transitions) {
-            String approval = transition.approval();
-            if (approval != null
-                    && !JdbcApprovalStore.became(
-                            connection, approval, transition.after().id().value())) {
-                throw new RequestTakenException();
-            }
-        }
-        FormerTransactions.write(connection, transitions);
-        JdbcReconciliationStore.forgetRecognised(connection, transitions);
-        audit(connection, transitions);
-    }
-
-    private void insert(Connection connection, List<TransferRows.Change> changes) throws SQLException {
-        if (changes.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement insert = connection.prepareStatement(TransferRows.INSERT)) {
-            for (TransferRows.Change change : changes) {
-                TransferRows.setInsert(insert, change.after());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        } catch (SQLException e) {
-            if (database.dialect().isDuplicate(e)) {
-                throw new RequestTakenException(e);
-            }
-            throw e;
-        }
-    }
-
-    private static void audit(Connection connection, List<Transition> transitions) throws SQLException {
-        if (transitions.isEmpty()) {
-            return;
-        }
-        long seq = JdbcTransferFeed.take(connection, transitions.size());
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO transfer_event (transfer_id, version, at, state, actor, cause, seq, untimed)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?, 1)")) {
-            for (Transition transition : transitions) {
-                Transfer after = transition.after();
-                insert.setString(1, after.id().value());
-                insert.setInt(2, after.version());
-                insert.setLong(3, after.updatedAtMillis());
-                insert.setString(4, after.state().code());
-                insert.setString(5, transition.actor());
-                insert.setString(6, transition.cause());
-                insert.setLong(7, seq++);
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+    /** Selects transfers with the transactions that they replaced. */
+    private List<Transfer> withFormer(String condition, Object... parameters) {
+        return FormerTransactions.read(database, select(condition, parameters));
     }
 }

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
@@ -9,7 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Wallets and accounts in two tables. */
@@ -28,17 +29,11 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public void add(Wallet wallet, Optional<String> sealedSecret) {
-        database.change("wallet " + wallet.id(), sql -> {
-            sql.createUpdate("INSERT INTO wallet (id, label, created_at) VALUES (:id, :label, :createdAtMillis)")
-                    .bind("id", wallet.id().value())
-                    .bind("label", wallet.label())
-                    .bind("createdAtMillis", wallet.createdAtMillis())
-                    .execute();
+        database.write(sql -> {
+            String id = wallet.id().value();
+            sql.update(Sql.insert("wallet", "id, label, created_at"), id, wallet.label(), wallet.createdAtMillis());
             if (sealedSecret.isPresent()) {
-                sql.createUpdate("INSERT INTO wallet_secret (wallet_id, sealed) VALUES (:id, :sealed)")
-                        .bind("id", wallet.id().value())
-                        .bind("sealed", sealedSecret.get())
-                        .execute();
+                sql.update(Sql.insert("wallet_secret", "wallet_id, sealed"), id, sealedSecret.get());
             }
             for (Account account : wallet.accounts()) {
                 if (sealedSecret.isPresent()) {
@@ -46,13 +41,12 @@ public final class JdbcWalletStore implements WalletStore {
                 }
                 insert(sql, account);
             }
-            return true;
         });
     }
 
     @Override
     public boolean addAccount(Account account) {
-        return database.change("account " + account.index(), sql -> {
+        return database.writeAndGet(sql -> {
             takeOver(sql, account);
             return insert(sql, account) == 1;
         });
@@ -60,69 +54,49 @@ public final class JdbcWalletStore implements WalletStore {
 
     @Override
     public Optional<Wallet> find(WalletId id) {
-        return database.queryOne(
-                        SELECT + " WHERE id = ?",
-                        statement -> statement.setString(1, id.value()),
-                        JdbcWalletStore::read)
+        return database.first(SELECT + " WHERE id = ?", JdbcWalletStore::read, id.value())
                 .map(this::withAccounts);
     }
 
     @Override
     public Optional<WalletId> holderOf(PublicKey account) {
-        return database.queryOne(
+        return database.first(
                 "SELECT wallet_id FROM account WHERE public_key = ?",
-                statement -> statement.setString(1, account.toHex()),
-                row -> new WalletId(row.getString(1)));
+                row -> new WalletId(row.getString(1)),
+                account.toHex());
     }
 
     @Override
     public Optional<WalletId> payerOf(PublicKey account) {
-        return database.queryOne(
+        return database.first(
                 "SELECT account.wallet_id FROM account JOIN wallet_secret"
                         + " ON wallet_secret.wallet_id = account.wallet_id WHERE public_key = ?",
-                statement -> statement.setString(1, account.toHex()),
-                row -> new WalletId(row.getString(1)));
+                row -> new WalletId(row.getString(1)),
+                account.toHex());
     }
 
     @Override
     public List<Wallet> list(int offset, int limit) {
-        List<Wallet> page =
-                database.read(sql -> sql.createQuery(SELECT + " ORDER BY created_at, id LIMIT :limit OFFSET :offset")
-                        .bind("limit", limit)
-                        .bind("offset", offset)
-                        .map((row, _) -> read(row))
-                        .list());
+        List<Wallet> page = database.query(
+                SELECT + " ORDER BY created_at, id LIMIT ? OFFSET ?", JdbcWalletStore::read, limit, offset);
         return page.stream().map(this::withAccounts).toList();
     }
 
     @Override
     public Optional<String> sealedSecret(WalletId id) {
-        return database.queryOne(
-                "SELECT sealed FROM wallet_secret WHERE wallet_id = ?",
-                statement -> statement.setString(1, id.value()),
-                row -> row.getString(1));
+        return database.first(
+                "SELECT sealed FROM wallet_secret WHERE wallet_id = ?", row -> row.getString(1), id.value());
     }
 
     @Override
     public void rename(WalletId id, String label) {
-        database.change(
-                "wallet " + id,
-                sql -> sql.createUpdate("UPDATE wallet SET label = :label WHERE id = :id")
-                        .bind("label", label)
-                        .bind("id", id.value())
-                        .execute());
+        database.update("UPDATE wallet SET label = ? WHERE id = ?", label, id.value());
     }
 
     @Override
     public void rename(WalletId id, int index, @Nullable String label) {
-        database.change(
-                "account " + index,
-                sql -> sql.createUpdate(
-                                "UPDATE account SET label = :label WHERE wallet_id = :id AND account_index = :index")
-                        .bind("label", label)
-                        .bind("id", id.value())
-                        .bind("index", index)
-                        .execute());
+        database.update(
+                "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?", label, id.value(), index);
     }
 
     private static Wallet read(ResultSet row) throws SQLException {
@@ -146,50 +120,44 @@ public final class JdbcWalletStore implements WalletStore {
     private Wallet withAccounts(Wallet wallet) {
         List<Account> accounts = database.query(
                 SELECT_ACCOUNT + " WHERE wallet_id = ? ORDER BY account_index",
-                statement -> statement.setString(1, wallet.id().value()),
-                JdbcWalletStore::readAccount);
+                JdbcWalletStore::readAccount,
+                wallet.id().value());
         return new Wallet(wallet.id(), wallet.label(), wallet.createdAtMillis(), wallet.watchOnly(), accounts);
     }
 
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
-    private static void takeOver(Handle sql, Account account) {
+    private static void takeOver(Sql sql, Account account) throws SQLException {
         String key = account.key().toHex();
-        Optional<String> watcher = sql.createQuery(
-                        "SELECT wallet_id FROM account WHERE public_key = :key AND wallet_id NOT IN (SELECT"
-                                + " wallet_id FROM wallet_secret)")
-                .bind("key", key)
-                .mapTo(String.class)
-                .findFirst();
+        Optional<String> watcher = sql.first(
+                "SELECT wallet_id FROM account WHERE public_key = ?"
+                        + " AND wallet_id NOT IN (SELECT wallet_id FROM wallet_secret)",
+                row -> row.getString(1),
+                key);
         if (watcher.isEmpty()) {
             return;
         }
-        sql.execute("DELETE FROM account WHERE public_key = ?", key);
-        sql.createUpdate("UPDATE received_payment SET wallet_id = :wallet, account_index = :index WHERE"
-                        + " recipient = :key")
-                .bind("wallet", account.wallet().value())
-                .bind("index", account.index())
-                .bind("key", key)
-                .execute();
-        String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = :id)";
+        sql.update("DELETE FROM account WHERE public_key = ?", key);
+        sql.update(
+                "UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
+                account.wallet().value(),
+                account.index(),
+                key);
+        String id = watcher.get();
+        String unlessItWatchesMore = " AND NOT EXISTS (SELECT 1 FROM account WHERE account.wallet_id = ?)";
         for (String table : List.of("policy_recipient", "policy_spend", "policy")) {
-            sql.createUpdate("DELETE FROM " + table + " WHERE wallet_id = :id" + unlessItWatchesMore)
-                    .bind("id", watcher.get())
-                    .execute();
+            sql.update("DELETE FROM " + table + " WHERE wallet_id = ?" + unlessItWatchesMore, id, id);
         }
-        sql.createUpdate("DELETE FROM wallet WHERE id = :id" + unlessItWatchesMore)
-                .bind("id", watcher.get())
-                .execute();
+        sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id);
     }
 
-    private static int insert(Handle sql, Account account) {
-        return sql.createUpdate("INSERT INTO account (wallet_id, account_index, public_key, created_at, label) VALUES"
-                        + " (:wallet, :index, :key, :createdAtMillis, :label) ON CONFLICT (wallet_id,"
-                        + " account_index) DO NOTHING")
-                .bind("wallet", account.wallet().value())
-                .bind("index", account.index())
-                .bind("key", account.key().toHex())
-                .bind("createdAtMillis", account.createdAtMillis())
-                .bind("label", account.label())
-                .execute();
+    private static int insert(Sql sql, Account account) throws SQLException {
+        return sql.update(
+                Sql.insert("account", "wallet_id, account_index, public_key, created_at, label")
+                        + " ON CONFLICT (wallet_id, account_index) DO NOTHING",
+                account.wallet().value(),
+                account.index(),
+                account.key().toHex(),
+                account.createdAtMillis(),
+                account.label());
     }
 }

@@ -4,12 +4,15 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
-import java.sql.PreparedStatement;
+import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Maps received payments to and from rows. */
 final class ReceivedRows {
@@ -23,47 +26,48 @@ final class ReceivedRows {
     /** The same with the number of the chain. */
     static final String SELECTED = COLUMNS + ", chain";
 
-    static final String INSERT = "INSERT INTO received_payment (" + COLUMNS
-            + ", updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    static final String INSERT = Sql.insert("received_payment", COLUMNS + ", updated_at");
 
     /** The payment is now in another block, on the current chain. */
     static final String UPDATE =
             "UPDATE received_payment SET chain = 0, height = ?, position = ?, block = ?, block_at = ?,"
                     + " state = ?, version = ?, updated_at = ? WHERE network = ? AND id = ?";
 
-    private static final int FIRST_CHANGING_COLUMN = 10;
-
     private ReceivedRows() {}
 
-    static void setInsert(PreparedStatement statement, ReceivedPayment payment, long atMillis) throws SQLException {
+    static List<@Nullable Object> insertValues(ReceivedPayment payment, long atMillis) {
         PublicKey sender = payment.sender();
-        statement.setString(1, payment.network().toHex());
-        statement.setString(2, payment.id().toHex());
-        statement.setString(3, payment.kind().code());
-        statement.setString(4, payment.wallet().value());
-        statement.setInt(5, payment.account());
-        statement.setString(6, payment.recipient().toHex());
-        statement.setString(7, sender == null ? null : sender.toHex());
-        statement.setLong(8, payment.amount().mon());
-        statement.setString(9, payment.memo());
-        setChanging(statement, FIRST_CHANGING_COLUMN, payment, atMillis);
+        return Sql.values(
+                payment.network().toHex(),
+                payment.id().toHex(),
+                payment.kind().code(),
+                payment.wallet().value(),
+                payment.account(),
+                payment.recipient().toHex(),
+                Sql.typed(sender == null ? null : sender.toHex(), JDBCType.VARCHAR),
+                payment.amount().mon(),
+                payment.memo(),
+                mutable(payment),
+                atMillis);
     }
 
-    static void setUpdate(PreparedStatement statement, ReceivedPayment payment, long atMillis) throws SQLException {
-        setChanging(statement, 1, payment, atMillis);
-        statement.setString(8, payment.network().toHex());
-        statement.setString(9, payment.id().toHex());
+    static List<@Nullable Object> updateValues(ReceivedPayment payment, long atMillis) {
+        return Sql.values(
+                mutable(payment),
+                atMillis,
+                payment.network().toHex(),
+                payment.id().toHex());
     }
 
-    private static void setChanging(PreparedStatement statement, int first, ReceivedPayment payment, long atMillis)
-            throws SQLException {
-        statement.setLong(first, payment.height());
-        statement.setInt(first + 1, payment.position());
-        statement.setString(first + 2, payment.block().toHex());
-        statement.setLong(first + 3, payment.blockAtMillis());
-        statement.setString(first + 4, payment.state().code());
-        statement.setInt(first + 5, payment.version());
-        statement.setLong(first + 6, atMillis);
+    /** Height, position, block, its time, state and version. */
+    static List<Object> mutable(ReceivedPayment payment) {
+        return List.of(
+                payment.height(),
+                payment.position(),
+                payment.block().toHex(),
+                payment.blockAtMillis(),
+                payment.state().code(),
+                payment.version());
     }
 
     /** Reads {@link #SELECTED}. */

@@ -1,15 +1,12 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
 import dev.rensa.wallet.transfer.Transfer;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.postgresql.PGStatement;
 
 /**
  * Updates existing transfers in the order of their changes. Consecutive transfers that take the same step, such as those
@@ -18,34 +15,45 @@ import org.postgresql.PGStatement;
  */
 final class TransferUpdates {
 
-    /** Well below the parameter limits of both databases. */
-    private static final int MAX_TOGETHER = 500;
-
     /** Fewer changes are faster as a batch of single updates, which needs no planning. */
     private static final int MIN_TOGETHER = 4;
 
-    private static final String UPDATE = "UPDATE transfer SET state = ?, version = ?, updated_at = ?, height = ?,"
-            + " block = ?, reason_code = ?, reason = ?, chain = CASE WHEN ? = 1 THEN 0 ELSE chain END"
-            + " WHERE version = ? AND id IN ";
+    /**
+     * Updates only the previous version, because a lost update would lose a payment. Open transfers always belong to
+     * the current chain.
+     */
+    private static final String GUARD = ", chain = CASE WHEN ? = 1 THEN 0 ELSE chain END WHERE version = ? AND id";
+
+    private static final String UPDATE_ONE =
+            update(TransferRows.PROGRESS_COLUMNS + ", " + TransferRows.SIGNING_COLUMNS) + " = ?";
+    private static final String UPDATE_MANY = update(TransferRows.PROGRESS_COLUMNS) + " IN ";
 
     private TransferUpdates() {}
 
-    static void write(Connection connection, Dialect dialect, List<Change> changes) throws SQLException {
+    private static String update(String columns) {
+        return "UPDATE transfer SET " + columns.replace(",", " = ?,") + " = ?" + GUARD;
+    }
+
+    private static List<Object> guard(Change change) {
+        return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1);
+    }
+
+    static void write(Sql sql, List<Change> changes) throws SQLException {
         int written = 0;
         for (int start = 0; start < changes.size(); ) {
             int end = start + 1;
-            while (end < Math.min(changes.size(), start + MAX_TOGETHER)
+            while (end < Math.min(changes.size(), start + Sql.MAX_LIST)
                     && isSameStep(changes.get(start), changes.get(end))) {
                 end++;
             }
             if (end - start >= MIN_TOGETHER) {
-                writeEach(connection, changes.subList(written, start));
-                writeTogether(connection, dialect, changes.subList(start, end));
+                writeEach(sql, changes.subList(written, start));
+                writeTogether(sql, changes.subList(start, end));
                 written = end;
             }
             start = end;
         }
-        writeEach(connection, changes.subList(written, changes.size()));
+        writeEach(sql, changes.subList(written, changes.size()));
     }
 
     private static boolean isSameStep(Change first, Change other) {
@@ -63,44 +71,27 @@ final class TransferUpdates {
                 && Objects.equals(one.reason(), two.reason());
     }
 
-    private static void writeTogether(Connection connection, Dialect dialect, List<Change> changes)
-            throws SQLException {
-        Transfer after = changes.getFirst().after();
-        BlockHash block = after.block();
-        try (PreparedStatement update =
-                connection.prepareStatement(UPDATE + "(?" + ", ?".repeat(changes.size() - 1) + ")")) {
-            if (dialect == Dialect.POSTGRESQL) {
-                // A plan that was stored while the table was small would go on reading the whole table.
-                update.unwrap(PGStatement.class).setPrepareThreshold(0);
-            }
-            int index = 1;
-            update.setString(index++, after.state().code());
-            update.setInt(index++, after.version());
-            update.setLong(index++, after.updatedAtMillis());
-            NullableLong.set(update, index++, after.height());
-            update.setString(index++, block == null ? null : block.toHex());
-            update.setString(index++, after.reasonCode());
-            update.setString(index++, after.reason());
-            update.setInt(index++, after.state().isOpen() ? 1 : 0);
-            update.setInt(index++, changes.getFirst().firstVersion() - 1);
-            for (Change change : changes) {
-                update.setString(index++, change.after().id().value());
-            }
-            requireCurrent(update.executeUpdate() == changes.size());
-        }
+    private static void writeTogether(Sql sql, List<Change> changes) throws SQLException {
+        Change first = changes.getFirst();
+        // A plan that was stored while the table was small would go on reading the whole table.
+        int changed = sql.updateWithFreshPlan(
+                UPDATE_MANY + Sql.placeholders(changes.size()),
+                TransferRows.progress(first.after()),
+                guard(first),
+                changes.stream().map(change -> change.after().id().value()).toList());
+        requireCurrent(changed == changes.size());
     }
 
-    private static void writeEach(Connection connection, List<Change> changes) throws SQLException {
-        if (changes.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement update = connection.prepareStatement(TransferRows.UPDATE)) {
-            for (Change change : changes) {
-                TransferRows.setUpdate(update, change);
-                update.addBatch();
-            }
-            requireCurrent(Arrays.stream(update.executeBatch()).noneMatch(changed -> changed == 0));
-        }
+    private static void writeEach(Sql sql, List<Change> changes) throws SQLException {
+        int[] changed = sql.batch(
+                UPDATE_ONE,
+                changes,
+                change -> Sql.values(
+                        TransferRows.progress(change.after()),
+                        TransferRows.signing(change.after()),
+                        guard(change),
+                        change.after().id().value()));
+        requireCurrent(Arrays.stream(changed).noneMatch(rows -> rows == 0));
     }
 
     private static void requireCurrent(boolean allChanged) throws SQLException {

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -47,7 +48,7 @@ public final class AccountSearch {
                     search(wallet, network.get(), chain.get());
                 }
             }
-        } catch (NodeUnavailableException | VaultLockedException | VaultException | StoreException e) {
+        } catch (NodeUnavailableException | VaultLockedException | VaultException | DatabaseException e) {
             failures.log("the search for the accounts of imported words waits: " + e.getMessage());
         }
     }

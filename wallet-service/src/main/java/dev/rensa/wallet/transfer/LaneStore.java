@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.DatabaseException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -9,7 +10,7 @@ import java.util.Set;
 /**
  * Records which process holds each sender's lane. A process joins with a new id and a lease. Each write renews the
  * lease or throws {@link LostLeaseException}. Any process can remove a holder whose lease has expired by the database's
- * clock. This frees its lanes and fences its writes. Every method throws {@link StoreException} when the storage fails.
+ * clock. This frees its lanes and fences its writes. Every method throws {@link DatabaseException} when the storage fails.
  */
 public interface LaneStore {
 

@@ -1,13 +1,14 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.WalletId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Stores payouts. Every method throws {@link StoreException} when the storage fails. */
+/** Stores payouts. Every method throws {@link DatabaseException} when the storage fails. */
 public interface PayoutStore {
 
     /**

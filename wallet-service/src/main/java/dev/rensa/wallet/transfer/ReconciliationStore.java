@@ -3,13 +3,14 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.database.DatabaseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Reads what is needed to compare the database with the chain. {@link TransferStore} writes it. Thread-safe. Every
- * method throws {@link StoreException} when the storage fails.
+ * method throws {@link DatabaseException} when the storage fails.
  */
 public interface ReconciliationStore {
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.node.ChainReader;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeState;
@@ -123,7 +124,7 @@ public final class Tracker {
             look(network.get(), chain.get());
         } catch (NodeUnavailableException e) {
             LOG.log(System.Logger.Level.DEBUG, "a round of tracking ended early: {0}", e.getMessage());
-        } catch (StoreException
+        } catch (DatabaseException
                 | LostLeaseException
                 | WriterTimeoutException
                 | RejectedExecutionException

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.WalletId;
 import java.util.List;
 import java.util.Set;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All events in commit order. Once a number is visible, no lower one appears, even with several writers. Every method
- * throws {@link StoreException} when the storage fails.
+ * throws {@link DatabaseException} when the storage fails.
  */
 public interface TransferFeed {
 

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.Search;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores transfers. Writes are atomic, and durable on return. They throw {@link LostLeaseException} if the replica's
- * lease has expired. One thread per process writes, and several read. Every method throws {@link StoreException} when
+ * lease has expired. One thread per process writes, and several read. Every method throws {@link DatabaseException} when
  * the storage fails.
  */
 public interface TransferStore {

@@ -2,6 +2,8 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.loop.WorkLoop;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -106,7 +108,7 @@ public final class TransferWriter implements AutoCloseable {
 
     /**
      * Accepts a transfer: when the answer comes it is durable. It fails with {@link TransferRefusedException}, or with
-     * {@link StoreException} when it is not known whether it was accepted: then ask again with the same idempotency key.
+     * {@link DatabaseException} when it is not known whether it was accepted: then ask again with the same idempotency key.
      *
      * @param view the sender's account as a node sees it
      */
@@ -237,7 +239,7 @@ public final class TransferWriter implements AutoCloseable {
         if (left != null) {
             try {
                 lanes.leave(left);
-            } catch (StoreException e) {
+            } catch (DatabaseException e) {
                 LOG.log(
                         System.Logger.Level.INFO,
                         "could not release this replica's accounts; they become free when its lease expires",

@@ -1,10 +1,10 @@
 package dev.rensa.wallet.webhook;
 
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Notice;
-import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferFeed;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ public final class Dispatcher {
                     start(webhook);
                 }
             }
-        } catch (StoreException e) {
+        } catch (DatabaseException e) {
             LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the database is available", e);
         }
     }
@@ -150,7 +150,7 @@ public final class Dispatcher {
                 }
             } catch (VaultLockedException e) {
                 LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the vault is unlocked");
-            } catch (StoreException | VaultException e) {
+            } catch (DatabaseException | VaultException e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "could not process webhook " + webhook.id() + "; retrying later",

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.store.Database;
-import dev.rensa.wallet.store.JdbcAccessStore;
+import dev.rensa.wallet.store.JdbcApiKeyStore;
+import dev.rensa.wallet.store.JdbcAuditStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -30,16 +31,15 @@ class KeyRingTest {
     @TempDir
     Path directory;
 
-    private Database database;
+    private WalletDatabase database;
     private ApiKeyStore store;
     private AuditLog audit;
 
     @BeforeEach
     void open() {
         database = TestDatabase.sqlite(directory).open();
-        JdbcAccessStore home = new JdbcAccessStore(database);
-        store = home.keys();
-        audit = new AuditLog(home.audit(), new SecureRandom(), Clock.systemUTC());
+        store = new JdbcApiKeyStore(database);
+        audit = new AuditLog(new JdbcAuditStore(database), new SecureRandom(), Clock.systemUTC());
     }
 
     @Test
@@ -235,7 +235,7 @@ class KeyRingTest {
     @Test
     void shouldMakeAndRevokeNoKeyWithoutItsLineInTheLog() {
         KeyRing.Created kept = ring(Optional.of(CONFIGURED), false).create("kept", Role.READER, "key:me");
-        AuditStore full = new FullLog(new JdbcAccessStore(database).audit());
+        AuditStore full = new FullLog(new JdbcAuditStore(database));
         KeyRing ring = new KeyRing(
                 store,
                 new AuditLog(full, new SecureRandom(), Clock.systemUTC()),
@@ -259,8 +259,8 @@ class KeyRingTest {
         }
 
         @Override
-        public <T> T together(Supplier<T> work) {
-            return store.together(work);
+        public <T> T inTransaction(Supplier<T> work) {
+            return store.inTransaction(work);
         }
 
         @Override

@@ -2,7 +2,7 @@ package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.service.database.Query;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -24,7 +24,7 @@ class DataSourceSettingsTest {
     @Test
     void shouldFlushTheDiskCacheOnMacOsToo() throws SQLException {
         try (Connection connection = sqlite.getConnection()) {
-            assertThat(Query.<Boolean>run(connection, "PRAGMA fullfsync", _ -> {}, row -> row.getBoolean(1)))
+            assertThat(new Sql(connection).query("PRAGMA fullfsync", row -> row.getBoolean(1)))
                     .containsExactly(true);
         }
     }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.app;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.fixture.TestPostgres;
+import dev.rensa.wallet.store.WalletDatabase;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,8 +26,8 @@ class PostgresSchemaTest extends SchemaTest {
     void shouldNameARefusedLoginAndNotAdviseAnEmptyDatabase() {
         source.setUser("stranger");
 
-        assertThatThrownBy(() ->
-                        Schema.migrate(Flyway.configure().dataSource(source).load(), "an empty database"))
+        assertThatThrownBy(() -> WalletDatabase.migrate(
+                        Flyway.configure().dataSource(source).load(), "an empty database"))
                 .hasMessageContaining("stranger")
                 .hasMessageNotContaining("an empty database");
     }

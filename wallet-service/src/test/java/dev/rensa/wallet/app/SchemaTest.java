@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.fixture.TableColumns;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcWebhookStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.WebhookStore;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class SchemaTest {
 
         flyway().load().migrate();
 
-        WebhookStore store = new JdbcWebhookStore(new Database(source()));
+        WebhookStore store = new JdbcWebhookStore(new WalletDatabase(source()));
         assertThat(store.find("all").orElseThrow().types()).isEqualTo(NoticeType.named("transfer"));
         assertThat(store.find("some").orElseThrow().types())
                 .containsExactlyInAnyOrder(NoticeType.TRANSFER_MINED, NoticeType.TRANSFER_FINAL);
@@ -132,7 +132,7 @@ class SchemaTest {
                     + " VALUES ('till', 'till', 'sealed under the former key', 1)");
         }
 
-        assertThatThrownBy(() -> Schema.migrate(flyway().load(), "rensa.wallet.data-dir to a fresh directory"))
+        assertThatThrownBy(() -> WalletDatabase.migrate(flyway().load(), "rensa.wallet.data-dir to a fresh directory"))
                 .hasMessageContaining("no data was lost")
                 .hasMessageContaining("rensa.wallet.data-dir")
                 .hasStackTraceContaining("wallets_of_a_former_form_stay_untouched");

@@ -2,6 +2,7 @@ package dev.rensa.wallet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.service.database.DataDirectory;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +31,7 @@ class StorageTest {
 
     @Test
     void shouldKnowTheFreeSpaceOfTheDataDirectory() {
-        long free = new DataDirectory(directory).freeBytes();
+        long free = new DataDirectory(directory, "wallet").freeBytes();
 
         assertThat(free).isPositive().isLessThan(Long.MAX_VALUE);
     }

@@ -24,8 +24,9 @@ import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.Policy;
-import dev.rensa.wallet.store.JdbcAccessStore;
+import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.store.JdbcAuditStore;
 import dev.rensa.wallet.store.JdbcContactStore;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
@@ -370,9 +371,9 @@ class BackupStoryTest {
                                 null,
                                 null),
                         0);
-        JdbcAccessStore access = new JdbcAccessStore(database);
-        access.keys().add(new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null));
-        access.audit().add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
+        new JdbcApiKeyStore(database)
+                .add(new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null));
+        new JdbcAuditStore(database).add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
         new Webhooks(
                         new JdbcWebhookStore(database),
                         new JdbcTransferFeed(database),

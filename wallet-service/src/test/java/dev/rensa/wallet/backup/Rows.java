@@ -1,7 +1,7 @@
 package dev.rensa.wallet.backup;
 
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcArchive;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class Rows {
     private Rows() {}
 
     /** All rows by table but those that a database has for itself; without sealed texts and what a restoration notes. */
-    static Map<String, List<String>> of(Database database) throws IOException {
+    static Map<String, List<String>> of(WalletDatabase database) throws IOException {
         Map<String, List<String>> tables = new LinkedHashMap<>();
         new JdbcArchive(database, () -> null).read(new Archive.Reader() {
             private List<String> columns = List.of();

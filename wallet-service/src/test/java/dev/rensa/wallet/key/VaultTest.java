@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class VaultTest {
 
     @Test
     void shouldOpenWhatThePassphraseSealedAlsoAfterARestart() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         String sealed = open(database, MasterSecret.ofPassphrase("open sesame")).seal(SECRET, "wallet/a");
 
         SecretBox reopened = open(database, MasterSecret.ofPassphrase("open sesame"));
@@ -46,7 +46,7 @@ class VaultTest {
 
     @Test
     void shouldRefuseAWrongPassphraseAtTheStart() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         open(database, MasterSecret.ofPassphrase("open sesame"));
 
         assertThatThrownBy(() -> open(database, MasterSecret.ofPassphrase("open wheat")))
@@ -57,7 +57,7 @@ class VaultTest {
 
     @Test
     void shouldSayWhichKindOfSecretIsMissing() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         open(database, MasterSecret.ofPassphrase("open sesame"));
 
         assertThatThrownBy(() -> open(database, generatedFile())).hasMessageContaining("rensa.wallet.passphrase");
@@ -100,7 +100,7 @@ class VaultTest {
 
     @Test
     void shouldKeepSecretsOutOfTextsAndOutOfTheDatabase() throws IOException {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         MasterSecret passphrase = MasterSecret.ofPassphrase("open sesame");
         Vault vault = vault(database, passphrase);
         SecretBox box = vault.box();
@@ -138,7 +138,7 @@ class VaultTest {
 
     @Test
     void shouldRefuseAMnemonicThatAWalletHolds() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         Wallets wallets =
                 new Wallets(new JdbcWalletStore(database), vault(database, generatedFile()), RANDOM, Clock.systemUTC());
         Wallets.Created created = wallets.create("first");
@@ -150,7 +150,7 @@ class VaultTest {
 
     @Test
     void shouldOpenTheSameSecretsWithAnotherPassphraseAndNotWithTheFormer() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         Vault vault = vault(database, MasterSecret.ofPassphrase("open sesame"));
         String sealed = vault.box().seal(SECRET, "wallet/a");
 
@@ -170,7 +170,7 @@ class VaultTest {
 
     @Test
     void shouldStartLockedWithoutThePassphraseAndOpenForATime() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         MasterSecret passphrase = MasterSecret.ofPassphrase("open sesame");
         String sealed = open(database, passphrase).seal(SECRET, "wallet/a");
         MovedClock clock = new MovedClock();
@@ -235,7 +235,7 @@ class VaultTest {
 
     @Test
     void shouldOpenWithTheSamePassphraseHoweverItsLettersAreComposed() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         String sealed =
                 open(database, MasterSecret.ofPassphrase("caf\u00e9 noir")).seal(SECRET, "wallet/a");
 
@@ -291,11 +291,11 @@ class VaultTest {
         return MasterSecret.ofFile(file);
     }
 
-    private static SecretBox open(Database database, MasterSecret secret) {
+    private static SecretBox open(WalletDatabase database, MasterSecret secret) {
         return vault(database, secret).box();
     }
 
-    private static Vault vault(Database database, MasterSecret secret) {
+    private static Vault vault(WalletDatabase database, MasterSecret secret) {
         return Vault.open(new JdbcVaultStore(database), secret, RANDOM);
     }
 }

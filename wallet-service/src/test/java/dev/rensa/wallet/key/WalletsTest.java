@@ -7,9 +7,9 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.wallet.fixture.TestDatabase;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class WalletsTest {
 
     @BeforeEach
     void open() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         Path file = directory.resolve("generated");
         MasterSecret.generate(file, RANDOM);
         store = new JdbcWalletStore(database);
@@ -46,7 +46,7 @@ class WalletsTest {
         Wallets wallets = new Wallets(store, vault, RANDOM, Clock.systemUTC());
         Wallet wallet = wallets.create("till").wallet();
         assertThat(wallets.payer(wallet.id(), 0)).contains(wallet);
-        Database elsewhere = TestDatabase.sqlite(directory).open();
+        WalletDatabase elsewhere = TestDatabase.sqlite(directory).open();
         Account second =
                 new Wallets(new JdbcWalletStore(elsewhere), vault, RANDOM, Clock.systemUTC()).addAccount(wallet, null);
 

@@ -9,9 +9,9 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcPolicyStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -35,7 +35,7 @@ class SpendingRulesTest {
 
     @BeforeEach
     void open() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
         new JdbcWalletStore(database).add(TILL, Optional.empty());
         JdbcPolicyStore policies = new JdbcPolicyStore(database);
         policies.save("till", POLICY);

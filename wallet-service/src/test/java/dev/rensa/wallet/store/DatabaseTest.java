@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Contact;
-import dev.rensa.wallet.transfer.StoreException;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionPoolConfiguration;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
@@ -36,7 +36,7 @@ class DatabaseTest {
     private final AtomicBoolean failsToRollBack = new AtomicBoolean();
     private final AtomicBoolean isFull = new AtomicBoolean();
     private AgroalDataSource pool;
-    private Database database;
+    private WalletDatabase database;
     private JdbcContactStore contacts;
 
     @BeforeEach
@@ -56,7 +56,7 @@ class DatabaseTest {
     void shouldWriteNothingOfWhatEndsInAnError(boolean rollbackFails) {
         failsToRollBack.set(rollbackFails);
 
-        assertThatThrownBy(() -> database.together("contacts", () -> {
+        assertThatThrownBy(() -> database.inTransaction(() -> {
                     contacts.put(new Contact("half", KEY, "", 1));
                     throw new OutOfMemoryError("Java heap space");
                 }))
@@ -72,7 +72,7 @@ class DatabaseTest {
     void shouldWriteNothingOfWhatEndsInAnExceptionWhoseRollbackFails() {
         failsToRollBack.set(true);
 
-        assertThatThrownBy(() -> database.together("contacts", () -> {
+        assertThatThrownBy(() -> database.inTransaction(() -> {
                     contacts.put(new Contact("half", KEY, "", 1));
                     throw new IllegalStateException("refused");
                 }))
@@ -97,7 +97,7 @@ class DatabaseTest {
     void shouldTellWhyNothingCanBeWrittenUntilItCan() {
         assertThat(database.whyNotWritable()).isEmpty();
         isFull.set(true);
-        assertThatThrownBy(() -> contacts.put(new Contact("lost", KEY, "", 1))).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> contacts.put(new Contact("lost", KEY, "", 1))).isInstanceOf(DatabaseException.class);
 
         assertThat(database.whyNotWritable()).contains("the disk is full");
 

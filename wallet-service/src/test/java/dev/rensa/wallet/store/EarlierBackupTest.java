@@ -24,15 +24,11 @@ class EarlierBackupTest {
 
     @Test
     void shouldTakeRowsWithoutColumnsThatWereAddedSince() throws IOException {
-        Database former = database("former");
-        former.write("a wallet", connection -> {
-            try (var insert = connection.createStatement()) {
-                insert.executeUpdate("INSERT INTO wallet (id, label, created_at) VALUES ('till', 'till', 1)");
-                return insert.executeUpdate("INSERT INTO payout (id, network, wallet_id, idempotency_key, request_hash,"
-                        + " created_at, line_count, total) VALUES ('p', 'n', 'till', 'salaries', 'h', 1, 1, 1)");
-            }
-        });
-        Database present = database("present");
+        WalletDatabase former = database("former");
+        former.update("INSERT INTO wallet (id, label, created_at) VALUES ('till', 'till', 1)");
+        former.update("INSERT INTO payout (id, network, wallet_id, idempotency_key, request_hash,"
+                + " created_at, line_count, total) VALUES ('p', 'n', 'till', 'salaries', 'h', 1, 1, 1)");
+        WalletDatabase present = database("present");
         JdbcArchive archive = new JdbcArchive(present, () -> null);
 
         archive.restore(
@@ -40,7 +36,7 @@ class EarlierBackupTest {
                 (secret, place) -> secret,
                 1);
 
-        assertThat(present.queryOne("SELECT chain FROM payout", statement -> {}, row -> row.getInt(1)))
+        assertThat(present.first("SELECT chain FROM payout", row -> row.getInt(1)))
                 .contains(0);
     }
 
@@ -56,7 +52,7 @@ class EarlierBackupTest {
         assertThat(archive.takes("")).isFalse();
     }
 
-    private Database database(String name) throws IOException {
+    private WalletDatabase database(String name) throws IOException {
         return TestDatabase.sqlite(Files.createDirectory(directory.resolve(name)))
                 .open();
     }

@@ -16,11 +16,11 @@ class JdbcArchiveTest {
 
     @Test
     void shouldLeaveOutNoTableThatIsNotMeantTo() {
-        Database database = TestDatabase.sqlite(directory).open();
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
 
         List<String> tables = database.query(
                 "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'",
-                statement -> {}, row -> row.getString(1));
+                row -> row.getString(1));
 
         List<String> known = new ArrayList<>(JdbcArchive.TABLES);
         known.addAll(JdbcArchive.LEFT_OUT);

@@ -41,7 +41,7 @@ class JdbcPolicyStoreTest {
     @BeforeEach
     void open() {
         TestDatabase home = database(directory);
-        Database database = home.open();
+        WalletDatabase database = home.open();
         WalletId id = new WalletId("till");
         new JdbcWalletStore(database)
                 .add(new Wallet(id, "till", 0, true, List.of(new Account(id, 0, KEY, 0, null))), Optional.empty());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditEntry;
@@ -46,8 +47,8 @@ class JdbcStoresTest {
     @TempDir
     Path directory;
 
-    private Database here;
-    private Database there;
+    private WalletDatabase here;
+    private WalletDatabase there;
 
     TestDatabase database(Path home) {
         return TestDatabase.sqlite(home);
@@ -84,15 +85,15 @@ class JdbcStoresTest {
 
     @Test
     void shouldKeepKeysAndTheLogOfOrders() {
-        ApiKeyStore keys = new JdbcAccessStore(here).keys();
+        ApiKeyStore keys = new JdbcApiKeyStore(here);
         ApiKey key = new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null);
         keys.add(key);
-        AuditStore audit = new JdbcAccessStore(here).audit();
+        AuditStore audit = new JdbcAuditStore(here);
         audit.add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
         audit.add(new AuditEntry("1".repeat(32), 2, "local", "key-revoked", "shop"));
 
-        assertThat(new JdbcAccessStore(there).keys().list()).containsExactly(key);
-        assertThat(new JdbcAccessStore(there).keys().revoke("id", 9, "key:me")).isTrue();
+        assertThat(new JdbcApiKeyStore(there).list()).containsExactly(key);
+        assertThat(new JdbcApiKeyStore(there).revoke("id", 9, "key:me")).isTrue();
         assertThat(keys.revoke("id", 10, "key:you")).isFalse();
         assertThat(keys.list().getFirst().revokedBy()).isEqualTo("key:me");
         assertThat(audit.list(null, 1)).extracting(AuditEntry::action).containsExactly("key-revoked");
@@ -153,11 +154,7 @@ class JdbcStoresTest {
 
     @Test
     void shouldMakeOneVaultThoughTwoProcessesStartAtOnce() throws Exception {
-        here.write("secrets", connection -> {
-            try (var delete = connection.prepareStatement("DELETE FROM wallet_secret")) {
-                return delete.executeUpdate();
-            }
-        });
+        here.update("DELETE FROM wallet_secret");
         Path file = directory.resolve("secret");
         Files.writeString(file, "0123456789abcdef0123456789abcdef");
 
@@ -176,25 +173,17 @@ class JdbcStoresTest {
         assertThatThrownBy(() -> vault(there, file)).hasMessageContaining("restore the database from a backup");
     }
 
-    private static Vault vault(Database database, Path file) throws IOException {
+    private static Vault vault(WalletDatabase database, Path file) throws IOException {
         return Vault.open(new JdbcVaultStore(database), MasterSecret.ofFile(file), new SecureRandom());
     }
 
     /** Fills a wallet's list in one write. */
     private void fill(int count) {
-        here.write("approvals", connection -> {
-            try (var insert =
-                    connection.prepareStatement("INSERT INTO approval (id, network, wallet_id, request, request_hash,"
-                            + " state, requested_by, created_at) VALUES (?, '" + NETWORK
-                            + "', 'till', '{}', 'h', ?, 'key:c', 1)")) {
-                for (int i = 0; i < count; i++) {
-                    insert.setString(1, "waiting-" + i);
-                    insert.setString(2, Approval.WAITING);
-                    insert.addBatch();
-                }
-                return insert.executeBatch().length;
-            }
-        });
+        here.write(sql -> sql.batch(
+                "INSERT INTO approval (id, network, wallet_id, request, request_hash, state, requested_by,"
+                        + " created_at) VALUES (?, ?, 'till', '{}', 'h', ?, 'key:c', 1)",
+                IntStream.range(0, count).boxed().toList(),
+                i -> Sql.values("waiting-" + i, NETWORK, Approval.WAITING)));
     }
 
     private static Approval approval(String id, String key) {

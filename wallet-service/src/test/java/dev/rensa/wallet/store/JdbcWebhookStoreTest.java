@@ -32,7 +32,7 @@ class JdbcWebhookStoreTest {
     @Test
     void shouldNotKeepTheTurnWhenAnotherReplicaToldAllMeanwhile() {
         WebhookStore other = new JdbcWebhookStore(TestDatabase.sqlite(directory).open());
-        WebhookStore late = new JdbcWebhookStore(new Database(watched()));
+        WebhookStore late = new JdbcWebhookStore(new WalletDatabase(watched()));
         Webhook webhook =
                 new Webhook(ID, "till", URI.create("https://shop.example/hook"), Set.of(), null, 0, 1, "admin", null);
         other.add(webhook, "sealed");

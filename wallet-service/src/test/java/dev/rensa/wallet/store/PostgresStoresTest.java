@@ -14,11 +14,10 @@ class PostgresStoresTest extends JdbcStoresTest {
 
     @Test
     void shouldLimitThePausesOfEachTransactionWithoutASettingOfTheSession() {
-        Database database = TestDatabase.postgresql().open();
+        WalletDatabase database = TestDatabase.postgresql().open();
 
-        List<String> limit = database.together(
-                "a test",
-                () -> database.query("SHOW idle_in_transaction_session_timeout", _ -> {}, row -> row.getString(1)));
+        List<String> limit = database.inTransaction(
+                () -> database.query("SHOW idle_in_transaction_session_timeout", row -> row.getString(1)));
 
         assertThat(limit).containsExactly("10s");
     }

@@ -28,7 +28,7 @@ class RememberedPoliciesStoreTest {
     @TempDir
     private Path directory;
 
-    private Database database;
+    private WalletDatabase database;
     private RememberedPolicies policies;
 
     @BeforeEach
@@ -38,14 +38,14 @@ class RememberedPoliciesStoreTest {
         PublicKey key = PublicKey.fromHex("11".repeat(32));
         new JdbcWalletStore(database)
                 .add(new Wallet(id, "till", 0, true, List.of(new Account(id, 0, key, 0, null))), Optional.empty());
-        policies = new RememberedPolicies(new JdbcPolicyStore(database), database::afterWrites);
+        policies = new RememberedPolicies(new JdbcPolicyStore(database), database::afterTransaction);
         policies.save("till", FORMER);
     }
 
     /** A request between the writing and its commit reads the former policy, which must not stay. */
     @Test
     void shouldNotKeepAPolicyThatWasReadBeforeTheCommitOfTheNext() {
-        database.together("an order", () -> {
+        database.inTransaction(() -> {
             policies.save("till", STRICT);
             assertThat(elsewhere(() -> policies.find("till"))).contains(FORMER);
             return true;
@@ -58,7 +58,7 @@ class RememberedPoliciesStoreTest {
     void shouldHoldTheFormerPolicyWhenAnOrderIsNotWritten() {
         IllegalStateException failure = new IllegalStateException("its line cannot be written");
 
-        assertThatThrownBy(() -> database.together("an order", () -> {
+        assertThatThrownBy(() -> database.inTransaction(() -> {
                     policies.save("till", STRICT);
                     throw failure;
                 }))
@@ -70,12 +70,10 @@ class RememberedPoliciesStoreTest {
     @Test
     void shouldHoldANewPolicyWhenAnOrderWithinAnotherIsWritten() {
         policies.find("till");
-        database.together(
-                "an order",
-                () -> database.together("its part", () -> {
-                    policies.save("till", STRICT);
-                    return elsewhere(() -> policies.find("till"));
-                }));
+        database.inTransaction(() -> database.inTransaction(() -> {
+            policies.save("till", STRICT);
+            return elsewhere(() -> policies.find("till"));
+        }));
 
         assertThat(policies.find("till")).contains(STRICT);
     }

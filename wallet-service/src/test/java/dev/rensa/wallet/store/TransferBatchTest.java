@@ -47,7 +47,7 @@ class TransferBatchTest {
 
     @BeforeEach
     void insertTransfers() {
-        Database database = database(directory).open();
+        WalletDatabase database = database(directory).open();
         new JdbcWalletStore(database)
                 .add(
                         new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),

@@ -190,7 +190,7 @@ class FormerChainTest {
     }
 
     private JdbcPayoutStore payouts() {
-        return new JdbcPayoutStore(bench.database(), bench.store());
+        return new JdbcPayoutStore(bench.database());
     }
 
     private void payTill(long mon) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.DyingStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -137,7 +138,7 @@ class KillTest {
                 try {
                     accepted.add(answer.join().transfer());
                 } catch (CompletionException e) {
-                    assertThat(e).hasCauseInstanceOf(StoreException.class);
+                    assertThat(e).hasCauseInstanceOf(DatabaseException.class);
                 }
             }
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {

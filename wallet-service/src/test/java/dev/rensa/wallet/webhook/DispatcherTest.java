@@ -3,6 +3,7 @@ package dev.rensa.wallet.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.FakeReceiver;
@@ -11,13 +12,12 @@ import dev.rensa.wallet.fixture.TestClock;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.SealedTexts;
-import dev.rensa.wallet.store.Database;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.store.JdbcWebhookStore;
+import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
-import dev.rensa.wallet.transfer.StoreException;
 import dev.rensa.wallet.transfer.TransferFeed;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -76,7 +76,7 @@ class DispatcherTest {
         FakeChain chain = FakeChain.development();
         TestDatabase home = database(directory);
         bench = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
-        Database database = home.open();
+        WalletDatabase database = home.open();
         receiver = new FakeReceiver();
         sender = new Sender(hosts, PATIENCE, clock);
         feed = new JdbcTransferFeed(database);
@@ -307,7 +307,7 @@ class DispatcherTest {
         return (WebhookStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {WebhookStore.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("settle")) {
-                        throw new StoreException("killed", new SQLException("the process is dead"));
+                        throw new DatabaseException("killed", new SQLException("the process is dead"));
                     }
                     try {
                         return method.invoke(store, arguments);

@@ -1,45 +1,47 @@
-package dev.rensa.wallet.store;
+package dev.rensa.service.database;
 
 import java.sql.SQLException;
 
 /** The differences between SQLite and PostgreSQL. */
-enum Dialect {
-    SQLITE("CAST(unixepoch('now', 'subsec') * 1000 AS INTEGER)"),
-    POSTGRESQL("CAST(EXTRACT(EPOCH FROM clock_timestamp()) * 1000 AS BIGINT)");
+public enum Dialect {
+    SQLITE("CAST(unixepoch('now', 'subsec') * 1000 AS INTEGER)", "DELETE FROM "),
+    POSTGRESQL("CAST(EXTRACT(EPOCH FROM clock_timestamp()) * 1000 AS BIGINT)", "TRUNCATE TABLE ");
 
     private static final String UNIQUE_VIOLATION = "23505";
     private static final String DATA_EXCEPTION = "22";
     private static final String INTEGRITY_VIOLATION = "23";
 
     private final String nowMillis;
+    private final String truncate;
 
-    Dialect(String nowMillis) {
+    Dialect(String nowMillis, String truncate) {
         this.nowMillis = nowMillis;
+        this.truncate = truncate;
     }
 
     static Dialect ofProduct(String name) {
         return name.startsWith("PostgreSQL") ? POSTGRESQL : SQLITE;
     }
 
-    /** An expression: milliseconds since 1970 by the database's own clock. */
-    String nowMillis() {
+    /** An expression for the milliseconds since 1970 by the database's own clock. */
+    public String nowMillis() {
         return nowMillis;
     }
 
-    /** Whether several processes may share it, and several writers write at once. */
-    boolean isShared() {
-        return this == POSTGRESQL;
+    /** The statement that empties a table without reading its rows. */
+    public String truncate(String table) {
+        return truncate + table;
     }
 
     /** Whether another process wrote a row with the same key first. */
-    boolean isDuplicate(SQLException e) {
-        return isShared() && UNIQUE_VIOLATION.equals(e.getSQLState());
+    public boolean isDuplicate(SQLException e) {
+        return this == POSTGRESQL && UNIQUE_VIOLATION.equals(e.getSQLState());
     }
 
     /** Whether the database rejected a row's data: SQLSTATE classes 22 and 23, or the equivalent SQLite errors. */
     boolean isRejectedRow(SQLException e) {
         String state = e.getSQLState();
-        return isShared()
+        return this == POSTGRESQL
                 ? state != null && (state.startsWith(DATA_EXCEPTION) || state.startsWith(INTEGRITY_VIOLATION))
                 : String.valueOf(e.getMessage()).contains("CONSTRAINT");
     }

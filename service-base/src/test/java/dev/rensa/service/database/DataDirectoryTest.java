@@ -1,4 +1,4 @@
-package dev.rensa.explorer.app;
+package dev.rensa.service.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,14 +19,14 @@ class DataDirectoryTest {
     @Test
     void shouldKeepOthersOutUntilItIsGivenBack() throws IOException {
         Path path = parent.resolve("made").resolve("data");
-        try (DataDirectory directory = new DataDirectory(path)) {
-            directory.take();
+        try (DataDirectory directory = new DataDirectory(path, "explorer")) {
+            directory.lock();
             assertThat(isFree(path)).isFalse();
         }
 
         assertThat(isFree(path)).isTrue();
-        try (DataDirectory next = new DataDirectory(path)) {
-            next.take();
+        try (DataDirectory next = new DataDirectory(path, "explorer")) {
+            next.lock();
             assertThat(isFree(path)).isFalse();
         }
     }

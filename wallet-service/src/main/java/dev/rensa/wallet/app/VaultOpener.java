@@ -1,81 +1,28 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.service.database.LockFile;
 import dev.rensa.service.secret.LiteralSecrets;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultRecord;
 import dev.rensa.wallet.key.VaultStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
-/** The wallet's directory on disk. */
-final class DataDirectory {
+/** Finds the master secret in the settings or the data directory, and opens the vault with it. */
+final class VaultOpener {
 
     private static final String GENERATED_SECRET = "master.secret";
-    private static final System.Logger LOG = System.getLogger(DataDirectory.class.getName());
+    private static final System.Logger LOG = System.getLogger(VaultOpener.class.getName());
 
     private final Path directory;
-    private final LockFile lockFile;
 
-    /** Creates the directory if it is missing, accessible only to its owner. */
-    DataDirectory(Path directory) {
-        this.directory = directory.toAbsolutePath();
-        this.lockFile = new LockFile(this.directory.resolve("wallet.lock"));
-        try {
-            if (!Files.isDirectory(this.directory)) {
-                Path parent = this.directory.getParent();
-                if (parent != null) {
-                    Files.createDirectories(parent);
-                }
-                boolean posix = this.directory
-                        .getFileSystem()
-                        .supportedFileAttributeViews()
-                        .contains("posix");
-                if (posix) {
-                    Files.createDirectory(
-                            this.directory,
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-                } else {
-                    Files.createDirectory(this.directory);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("could not create the data directory " + this.directory, e);
-        }
-    }
-
-    /**
-     * Locks the database file until this process ends. Two writers of one SQLite file would each process the other's
-     * transfers.
-     */
-    void lock() {
-        try {
-            if (!lockFile.tryLock()) {
-                throw new IllegalStateException("another wallet uses the data directory " + directory
-                        + ": stop it, or let both use PostgreSQL (rensa.wallet.postgresql.enabled)");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("the data directory " + directory + " cannot be locked", e);
-        }
-    }
-
-    /** Free space in bytes; the highest number if the system does not tell it. */
-    long freeBytes() {
-        try {
-            return Files.getFileStore(directory).getUsableSpace();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the free space of " + directory + " is not known", e);
-            return Long.MAX_VALUE;
-        }
+    VaultOpener(Path directory) {
+        this.directory = directory;
     }
 
     /**
@@ -83,7 +30,7 @@ final class DataDirectory {
      * expressions, and a vault that it sealed opens with the result. It is not sealed again, because an expression may
      * have been the secret part.
      */
-    Vault openVault(Config settings, WalletConfig config, VaultStore store, SecureRandom random, Clock clock) {
+    Vault open(Config settings, WalletConfig config, VaultStore store, SecureRandom random, Clock clock) {
         Optional<MasterSecret> secret = masterSecret(config, store.load(), random);
         try {
             return Vault.open(store, secret, random, clock);

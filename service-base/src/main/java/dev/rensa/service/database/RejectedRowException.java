@@ -1,9 +1,9 @@
-package dev.rensa.wallet.transfer;
+package dev.rensa.service.database;
 
 import java.io.Serial;
 
-/** The database rejected one row of a batch. Nothing was written. */
-public final class RejectedRowException extends StoreException {
+/** The database rejected the data of one row. Nothing was written. */
+public final class RejectedRowException extends DatabaseException {
 
     @Serial
     private static final long serialVersionUID = 1L;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Passphrases with dollar signs, which a released version read as expressions. */
-class DataDirectoryTest {
+class VaultOpenerTest {
 
     private final SecureRandom random = new SecureRandom();
 
@@ -69,7 +69,7 @@ class DataDirectoryTest {
                 .withMapping(WalletConfig.class)
                 .withDefaultValue("rensa.wallet.passphrase", passphrase)
                 .build();
-        return new DataDirectory(directory)
-                .openVault(settings, settings.getConfigMapping(WalletConfig.class), store, random, Clock.systemUTC());
+        return new VaultOpener(directory)
+                .open(settings, settings.getConfigMapping(WalletConfig.class), store, random, Clock.systemUTC());
     }
 }

@@ -1,0 +1,35 @@
+package dev.rensa.explorer.store;
+
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Schema;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+
+/** The explorer's database. Thread-safe. */
+public final class ExplorerDatabase extends Database {
+
+    /** 64 MiB of pages for the one connection that writes. With the usual 2 MiB, indexes are read again and again. */
+    private static final String LARGE_CACHE = "PRAGMA cache_size = -65536";
+
+    /** Commits need not wait for the disk. Data lost in a server crash is fetched from the nodes again. */
+    private static final String ASYNCHRONOUS_COMMIT = "SET LOCAL synchronous_commit = off";
+
+    public ExplorerDatabase(DataSource source) {
+        super(source, "explorer", Map.of(Dialect.SQLITE, LARGE_CACHE, Dialect.POSTGRESQL, ASYNCHRONOUS_COMMIT));
+    }
+
+    /**
+     * Migrates the schema. The tables of another version are refused, even those of a newer one.
+     *
+     * @param remedy what to do with an incompatible database
+     */
+    public static void migrate(Flyway flyway, String remedy) {
+        String incompatible = "Another version of the explorer made its database with a different schema. Everything"
+                + " except the history can be rebuilt from the nodes: " + remedy
+                + ", and start the explorer again; it rebuilds its index.";
+        Schema.requireNotNewer(flyway, incompatible);
+        Schema.migrate(flyway, incompatible);
+    }
+}

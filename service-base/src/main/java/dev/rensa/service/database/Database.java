@@ -1,0 +1,204 @@
+package dev.rensa.service.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the transactions and queries of a service's stores. Failures are {@link DatabaseException}s. Thread-safe. */
+public class Database {
+
+    private final DataSource source;
+    private final String name;
+    private final Dialect dialect;
+    private final @Nullable String beforeWriting;
+
+    /** SQLite allows one writer. Queueing here avoids lock conflicts in the database. */
+    private final ReentrantLock writing = new ReentrantLock(true);
+
+    /** This thread's transaction inside {@link #inTransaction}. */
+    private final ScopedValue<Enclosing> enclosing = ScopedValue.newInstance();
+
+    private volatile @Nullable String lastWriteFailure;
+
+    private record Enclosing(Sql sql, List<Runnable> afterwards) {}
+
+    /** Statements with a result. */
+    @FunctionalInterface
+    public interface Call<T> {
+        T with(Sql sql) throws SQLException;
+    }
+
+    /** Statements without a result. */
+    @FunctionalInterface
+    public interface Statements {
+        void with(Sql sql) throws SQLException;
+    }
+
+    /**
+     * Connects and detects the dialect.
+     *
+     * @param service names the database in messages
+     * @param beforeWriting the statement that starts each write, because a pooler keeps no settings of a session
+     */
+    public Database(DataSource source, String service, Map<Dialect, String> beforeWriting) {
+        this.source = source;
+        this.name = "the " + service + "'s database";
+        try (Connection connection = source.getConnection()) {
+            this.dialect = Dialect.ofProduct(connection.getMetaData().getDatabaseProductName());
+        } catch (SQLException e) {
+            throw readFailed(e);
+        }
+        this.beforeWriting = beforeWriting.get(dialect);
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
+
+    /** Whether other processes may write to it, too. */
+    public boolean isShared() {
+        return dialect == Dialect.POSTGRESQL;
+    }
+
+    /** What the database said when the last write failed; empty after one that succeeded. */
+    public Optional<String> lastWriteFailure() {
+        return Optional.ofNullable(lastWriteFailure);
+    }
+
+    /**
+     * Writes atomically. Inside {@link #inTransaction} it joins that transaction.
+     *
+     * @throws RejectedRowException if the database rejects the data of a row
+     */
+    public <T> T writeAndGet(Call<T> call) {
+        try {
+            return enclosing.isBound() ? call.with(enclosing.get().sql()) : commit(call);
+        } catch (SQLException e) {
+            throw writeFailed(e);
+        }
+    }
+
+    /** Like {@link #writeAndGet}, without a result. */
+    public void write(Statements statements) {
+        writeAndGet(sql -> {
+            statements.with(sql);
+            return true;
+        });
+    }
+
+    /** Writes with one statement, and returns the number of changed rows. */
+    public int update(String statement, @Nullable Object... parameters) {
+        return writeAndGet(sql -> sql.update(statement, parameters));
+    }
+
+    /** Runs all writes and queries that the work makes on this thread in one transaction. */
+    public <T> T inTransaction(Supplier<T> work) {
+        if (enclosing.isBound()) {
+            return work.get();
+        }
+        List<Runnable> afterwards = new ArrayList<>();
+        try {
+            return writeAndGet(sql ->
+                    ScopedValue.where(enclosing, new Enclosing(sql, afterwards)).call(work::get));
+        } finally {
+            afterwards.forEach(Runnable::run);
+        }
+    }
+
+    /**
+     * Runs an action after this thread's transaction commits or fails, or immediately if there is none. The action must
+     * not throw.
+     */
+    public void afterTransaction(Runnable action) {
+        if (enclosing.isBound()) {
+            enclosing.get().afterwards().add(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** Reads a consistent snapshot without a time limit and without blocking writers. */
+    public <T> T snapshot(Call<T> call) {
+        // In a transaction that the driver starts, SQLite may take the write lock.
+        DatabaseTransaction.Step begin = isShared()
+                ? connection -> begin(connection, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ READ ONLY")
+                : connection -> new Sql(connection).execute("BEGIN DEFERRED");
+        DatabaseTransaction.Step end =
+                isShared() ? DatabaseTransaction::rollBack : connection -> new Sql(connection).execute("ROLLBACK");
+        try {
+            return DatabaseTransaction.run(source, begin, connection -> call.with(new Sql(connection)), end, end);
+        } catch (SQLException e) {
+            throw readFailed(e);
+        }
+    }
+
+    public <T> List<T> query(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
+        try {
+            if (enclosing.isBound()) {
+                return enclosing.get().sql().query(statement, mapper, parameters);
+            }
+            try (Connection connection = source.getConnection()) {
+                return new Sql(connection).query(statement, mapper, parameters);
+            }
+        } catch (SQLException e) {
+            throw readFailed(e);
+        }
+    }
+
+    public <T> Optional<T> first(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
+        return query(statement, mapper, parameters).stream().findFirst();
+    }
+
+    /** The first column of the first row; 0 if it is null or there is no row. */
+    public long number(String statement, @Nullable Object... parameters) {
+        return first(statement, row -> row.getLong(1), parameters).orElse(0L);
+    }
+
+    /** Classifies and remembers the failure of a write. */
+    public DatabaseException writeFailed(SQLException e) {
+        String message = name + " cannot be written: " + e.getMessage();
+        if (dialect.isRejectedRow(e)) {
+            return new RejectedRowException(message, e);
+        }
+        lastWriteFailure = String.valueOf(e.getMessage());
+        return new DatabaseException(message, e);
+    }
+
+    private DatabaseException readFailed(SQLException e) {
+        return new DatabaseException(name + " does not answer: " + e.getMessage(), e);
+    }
+
+    private <T> T commit(Call<T> call) throws SQLException {
+        if (!isShared()) {
+            writing.lock();
+        }
+        try {
+            T result = DatabaseTransaction.run(
+                    source,
+                    connection -> begin(connection, beforeWriting),
+                    connection -> call.with(new Sql(connection)),
+                    Connection::commit,
+                    DatabaseTransaction::rollBack);
+            lastWriteFailure = null;
+            return result;
+        } finally {
+            if (!isShared()) {
+                writing.unlock();
+            }
+        }
+    }
+
+    private static void begin(Connection connection, @Nullable String setting) throws SQLException {
+        connection.setAutoCommit(false);
+        if (setting != null) {
+            new Sql(connection).execute(setting);
+        }
+    }
+}

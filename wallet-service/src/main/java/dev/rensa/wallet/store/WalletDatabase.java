@@ -1,0 +1,67 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Schema;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+
+/** The wallet's database, with the fence that guards the writes of replicas. Thread-safe. */
+public final class WalletDatabase extends Database {
+
+    /** A replica that is paused within a transaction must not block the others. */
+    private static final String LIMIT_PAUSES = "SET LOCAL idle_in_transaction_session_timeout = '10s'";
+
+    /** The constraint with which a migration refuses wallets that it cannot convert. */
+    private static final String UNCONVERTIBLE = "wallets_of_a_former_form_stay_untouched";
+
+    private final Fence fence = new Fence(this);
+
+    public WalletDatabase(DataSource source) {
+        super(source, "wallet", Map.of(Dialect.POSTGRESQL, LIMIT_PAUSES));
+    }
+
+    /**
+     * Migrates the schema.
+     *
+     * @param fresh the setting and value that select an empty database
+     */
+    public static void migrate(Flyway flyway, String fresh) {
+        Schema.migrate(
+                flyway,
+                "could not migrate the wallet's database; no data was lost. If another version of the wallet created it,"
+                        + " keep it and start that version to move the funds, or set " + fresh
+                        + " and import the mnemonics there",
+                UNCONVERTIBLE);
+    }
+
+    Fence fence() {
+        return fence;
+    }
+
+    public boolean isReachable() {
+        try {
+            return number("SELECT 1") == 1;
+        } catch (DatabaseException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns why the database is not writable, such as a full disk; empty if it is writable. After a failed write,
+     * each call tries a write to detect recovery.
+     */
+    public Optional<String> whyNotWritable() {
+        try {
+            if (lastWriteFailure().isPresent()) {
+                update("UPDATE event_counter SET last = last WHERE id = 1");
+            }
+            return Optional.empty();
+        } catch (DatabaseException e) {
+            return lastWriteFailure();
+        }
+    }
+}
