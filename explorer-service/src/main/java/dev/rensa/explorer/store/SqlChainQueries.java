@@ -9,8 +9,6 @@ import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.Database;
@@ -59,9 +57,7 @@ public final class SqlChainQueries implements ChainQueries {
     private static final int ORDER_DIGITS = 16;
 
     private final Database database;
-    private volatile @Nullable ReadGenesis readGenesis;
-
-    private record ReadGenesis(BlockHash network, Genesis genesis) {}
+    private volatile @Nullable StoredGenesis readGenesis;
 
     public SqlChainQueries(Database database) {
         this.database = database;
@@ -69,7 +65,7 @@ public final class SqlChainQueries implements ChainQueries {
 
     @Override
     public Optional<IndexCursor> cursor() {
-        Optional<ReadGenesis> known = genesis();
+        Optional<StoredGenesis> known = genesis();
         return known.flatMap(read -> database.first(
                 "SELECT height, hash, work FROM index_cursor WHERE network = ?",
                 row -> new IndexCursor(
@@ -82,17 +78,19 @@ public final class SqlChainQueries implements ChainQueries {
     }
 
     /** A genesis may name a million allocations; it is read again only when the network is another one. */
-    private Optional<ReadGenesis> genesis() {
+    private Optional<StoredGenesis> genesis() {
         Optional<BlockHash> network =
                 database.first("SELECT network FROM index_cursor", row -> BlockHash.of(row.getBytes("network")));
-        ReadGenesis last = readGenesis;
-        if (last != null && network.isPresent() && network.get().equals(last.network())) {
-            return Optional.of(last);
-        }
-        Optional<ReadGenesis> read = database.first(
-                "SELECT network, genesis FROM index_cursor",
-                row -> new ReadGenesis(
-                        BlockHash.of(row.getBytes("network")), GenesisDocument.parse(row.getString("genesis"))));
+        return network.flatMap(hash -> known(hash).or(() -> readOnce(hash)));
+    }
+
+    private Optional<StoredGenesis> known(BlockHash network) {
+        return Optional.ofNullable(readGenesis).filter(last -> last.network().equals(network));
+    }
+
+    /** Only one thread reads, because a copy for each request would exhaust the memory. */
+    private synchronized Optional<StoredGenesis> readOnce(BlockHash network) {
+        Optional<StoredGenesis> read = known(network).or(() -> database.snapshot(StoredGenesis::read));
         read.ifPresent(genesis -> readGenesis = genesis);
         return read;
     }

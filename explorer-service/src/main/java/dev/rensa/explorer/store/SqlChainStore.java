@@ -12,7 +12,6 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
@@ -176,7 +175,7 @@ public final class SqlChainStore implements ChainStore {
         sql.update(
                 "INSERT INTO index_cursor (id, network, genesis, height, hash, work) VALUES (1, ?, ?, 0, ?, ?)",
                 hash,
-                GenesisDocument.of(genesis).toJson(),
+                StoredGenesis.document(genesis),
                 hash,
                 first.work().toBytes());
     }

@@ -56,23 +56,9 @@ class NetworkFolderTest {
 
     private static Genesis withAccounts(int count) {
         Random random = new Random(1);
-        Genesis rules = DevelopmentGenesis.get();
-        return new Genesis(
-                "large",
-                rules.addressPrefix(),
-                rules.coinSymbol(),
-                rules.timestampMillis(),
-                rules.easiestTarget(),
-                rules.initialTarget(),
-                rules.retargeting(),
-                rules.spacingMillis(),
-                rules.halfLifeMillis(),
-                rules.subsidy(),
-                rules.halvingInterval(),
-                rules.checkpointInterval(),
-                rules.maxBlockBytes(),
-                rules.minimumFee(),
-                Stream.generate(() -> account(random)).limit(count).toList());
+        return DevelopmentGenesis.get()
+                .withAllocations(
+                        Stream.generate(() -> account(random)).limit(count).toList());
     }
 
     private static Allocation account(Random random) {

@@ -124,6 +124,27 @@ public record Genesis(
                 Optional.empty());
     }
 
+    /** The same rules with other initial balances. */
+    public Genesis withAllocations(List<Allocation> others) {
+        return new Genesis(
+                name,
+                addressPrefix,
+                coinSymbol,
+                timestampMillis,
+                easiestTarget,
+                initialTarget,
+                retargeting,
+                spacingMillis,
+                halfLifeMillis,
+                subsidy,
+                halvingInterval,
+                checkpointInterval,
+                maxBlockBytes,
+                minimumFee,
+                others,
+                quorum);
+    }
+
     /** Whether an account has an initial balance. */
     public boolean allocatesTo(PublicKey account) {
         Allocation wanted = new Allocation(account, Amount.ofMon(1));
