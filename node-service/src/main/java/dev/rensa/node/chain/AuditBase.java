@@ -91,7 +91,7 @@ final class AuditBase {
         while (!imports.prepare()) {
             // A few thousand heights a step.
         }
-        if (!replayed.install()) {
+        if (!replayed.installer().install()) {
             throw new StorageException("block " + checkpoint + " is not on the branch of the head");
         }
     }

@@ -30,7 +30,6 @@ public final class Chain implements ChainView {
     private final Consensus consensus;
     private final HeaderRules headerRules;
     private final BodyRules bodyRules;
-    private final ChainStorage storage;
     private final HeaderTree headers;
     private final BlockBodies bodies;
     private final Ledger ledger;
@@ -38,7 +37,8 @@ public final class Chain implements ChainView {
     private final StateImport imports;
     private final ForkChoice forkChoice;
     private final BodyIntake bodyIntake;
-    private final ChainReader reader;
+    private final SnapshotInstaller installer;
+    private final BranchQueries branches;
 
     private final WriteGuard guard = new WriteGuard();
 
@@ -54,30 +54,26 @@ public final class Chain implements ChainView {
         this.networkHash = block0.hash();
         this.headerRules = new HeaderRules(genesis, consensus);
         this.bodyRules = new BodyRules(genesis, Genesis.networkId(networkHash));
-        this.storage = storage;
         this.headers = new HeaderTree(storage);
         this.bodies = new BlockBodies(storage);
-        HeaderRecord head = storedTip(Ledger.HEAD_KEY);
+        HeaderRecord head = storedTip(storage, Ledger.HEAD_KEY);
         this.ledger = new Ledger(genesis, storage, headers, head, maxReorganisationDepth, work);
-        this.bestBranch = new BestBranch(storage, headers, storedTip(BestBranch.TIP_KEY), head);
+        this.bestBranch = new BestBranch(storage, headers, storedTip(storage, BestBranch.TIP_KEY), head);
         this.imports = new StateImport(storage, headers, bestBranch, guard);
         this.forkChoice = new ForkChoice(storage, headers, bodies, ledger, bestBranch, imports, maxReorganisationDepth);
         this.bodyIntake = new BodyIntake(headers, bodies, bodyRules, ledger, bestBranch, forkChoice);
-        this.reader = new ChainReader(headers, ledger, bestBranch);
+        this.installer = new SnapshotInstaller(
+                genesis.allocations(), storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
+        this.branches = new BranchQueries(headers, ledger, bestBranch);
         if (!imports.isUnderWay()) {
             ledger.restoreStates();
             forkChoice.returnToMissingRoot();
         }
     }
 
-    /** Opens a chain that computes state roots within the calls that ask for them. */
+    /** Opens a chain whose blocks are mined. It computes state roots within the calls that ask for them. */
     public static Chain open(Genesis genesis, ChainStorage storage, int maxReorganisationDepth) {
-        return open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE);
-    }
-
-    /** Opens a chain whose blocks are mined. */
-    public static Chain open(Genesis genesis, ChainStorage storage, int maxReorganisationDepth, BackgroundWork work) {
-        return open(genesis, storage, maxReorganisationDepth, work, new ProofOfWork(genesis));
+        return open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE, new ProofOfWork(genesis));
     }
 
     /**
@@ -107,7 +103,7 @@ public final class Chain implements ChainView {
         return chain;
     }
 
-    private HeaderRecord storedTip(byte[] key) {
+    private HeaderRecord storedTip(StorageReader storage, byte[] key) {
         byte[] hash = storage.get(Column.META, key);
         if (hash == null) {
             throw new StorageException("the store is damaged: it has no tip");
@@ -190,58 +186,14 @@ public final class Chain implements ChainView {
         return guard.writing(() -> bodyIntake.accept(checked));
     }
 
-    /** The import of a snapshot; see {@link #mayImport} and {@link #install}. */
+    /** The import of a snapshot; see {@link #installer}. */
     public StateImport stateImport() {
         return imports;
     }
 
-    /** Whether an import may begin or continue: nothing was connected yet, and no state root is being computed. */
-    public boolean mayImport() {
-        return imports.isUnderWay()
-                || (head().height() == 0 && ledger.stateRoots().isIdle());
-    }
-
-    /**
-     * Makes the block of a complete import the head, if it lies on the branch of the best header.
-     *
-     * @return whether it does
-     */
-    public boolean install() {
-        return guard.writing(() -> {
-            HeaderRecord target = headers.require(imports.target().orElseThrow());
-            if (!bestBranch.contains(target)) {
-                return false;
-            }
-            HeaderUpdate update = headers.update();
-            HeaderRecord base = imports.stageInstall(update);
-            List<HeaderRecord> completed = bodyIntake.stageCompleted(base, update);
-            ledger.install(update, base, imports.roots());
-            imports.ended();
-            bestBranch.restartAt(base);
-            completed.forEach(forkChoice::offerComplete);
-            forkChoice.restart();
-            storage.sync();
-            return true;
-        });
-    }
-
-    /**
-     * Undoes an import, so that blocks can be applied from block 0. Each call restores a few thousand allocations. Once
-     * started, it must be called until it is done. A crash leaves an empty import.
-     *
-     * @return whether it is done
-     */
-    public boolean undoImport() {
-        return guard.writing(() -> {
-            boolean done = imports.undo(genesis.allocations());
-            if (done) {
-                ledger.accountsReplaced();
-                imports.ended();
-                forkChoice.returnToMissingRoot();
-                storage.sync();
-            }
-            return done;
-        });
+    /** Begins and ends an import. */
+    public SnapshotInstaller installer() {
+        return installer;
     }
 
     /**
@@ -416,7 +368,7 @@ public final class Chain implements ChainView {
 
     @Override
     public List<BlockHeader> headersAfter(List<BlockHash> locator, int limit) {
-        return reader.headersAfter(locator, limit);
+        return branches.headersAfter(locator, limit);
     }
 
     @Override
@@ -431,7 +383,7 @@ public final class Chain implements ChainView {
 
     @Override
     public List<BranchTip> branchTips() {
-        return reader.branchTips();
+        return branches.branchTips();
     }
 
     /** Why a block is invalid; empty for one that is not, or is unknown. */

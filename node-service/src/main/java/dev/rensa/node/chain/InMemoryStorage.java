@@ -1,6 +1,5 @@
 package dev.rensa.node.chain;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -42,13 +41,7 @@ public final class InMemoryStorage implements ChainStorage {
 
     @Override
     public List<byte @Nullable []> getAll(Column column, List<byte[]> keys) {
-        return locked(() -> {
-            List<byte @Nullable []> values = new ArrayList<>(keys.size());
-            for (byte[] key : keys) {
-                values.add(table(column).get(key));
-            }
-            return values;
-        });
+        return locked(() -> ChainStorage.super.getAll(column, keys));
     }
 
     @Override
@@ -144,15 +137,6 @@ public final class InMemoryStorage implements ChainStorage {
         @Override
         public byte @Nullable [] get(Column column, byte[] key) {
             return frozen(column).get(key);
-        }
-
-        @Override
-        public List<byte @Nullable []> getAll(Column column, List<byte[]> keys) {
-            List<byte @Nullable []> values = new ArrayList<>(keys.size());
-            for (byte[] key : keys) {
-                values.add(frozen(column).get(key));
-            }
-            return values;
         }
 
         @Override

@@ -1,8 +1,6 @@
 package dev.rensa.node.chain;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +24,6 @@ final class RewoundState implements StorageSnapshot {
             return snapshot.get(column, key);
         }
         return values[row].length == 0 ? null : values[row];
-    }
-
-    @Override
-    public List<byte @Nullable []> getAll(Column column, List<byte[]> wanted) {
-        List<byte @Nullable []> found = new ArrayList<>(wanted.size());
-        for (byte[] key : wanted) {
-            found.add(get(column, key));
-        }
-        return found;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,13 @@ public interface StorageReader {
     byte @Nullable [] get(Column column, byte[] key);
 
     /** The values of many keys, in their order, null where there is none. */
-    List<byte @Nullable []> getAll(Column column, List<byte[]> keys);
+    default List<byte @Nullable []> getAll(Column column, List<byte[]> keys) {
+        List<byte @Nullable []> values = new ArrayList<>(keys.size());
+        for (byte[] key : keys) {
+            values.add(get(column, key));
+        }
+        return values;
+    }
 
     /**
      * Visits entries in the order of their keys as unsigned bytes, until it is told to end.

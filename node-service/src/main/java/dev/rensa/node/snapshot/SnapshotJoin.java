@@ -148,7 +148,7 @@ public final class SnapshotJoin {
 
     private void choose() {
         boolean headersHere = claims.isBestHeaderHere();
-        if (headersHere && !requests.haveNoPeers() && chain.mayImport() && target.choose()) {
+        if (headersHere && !requests.haveNoPeers() && chain.installer().mayImport() && target.choose()) {
             beganMillis = clock.millis();
             enter(State.ROOTS);
             askForRoots();
@@ -255,7 +255,7 @@ public final class SnapshotJoin {
     private void rootsProved(JoinPeer peer, BlockHash block, Optional<BucketRoots> proved) {
         if (proved.isEmpty()) {
             refuted(peer, block, "the bucket roots do not match the state root");
-        } else if (progress.state() == State.ROOTS && target.is(block) && chain.mayImport()) {
+        } else if (progress.state() == State.ROOTS && target.is(block) && chain.installer().mayImport()) {
             imports.begin(block, proved.get());
             progressMillis = clock.millis();
             plan.restart(imports.done());
@@ -357,7 +357,7 @@ public final class SnapshotJoin {
         if (!mayInstall()) {
             // A better branch has appeared, or may appear. Data that both states share is kept.
             enter(State.CHUNKS);
-        } else if (imports.prepare() && chain.install()) {
+        } else if (imports.prepare() && chain.installer().install()) {
             giveUp();
         } else {
             timers.after(0, this::prepare);
@@ -366,7 +366,7 @@ public final class SnapshotJoin {
 
     /** Undoes an import for which no peer delivers data. */
     private void goBack() {
-        if (chain.undoImport()) {
+        if (chain.installer().undoImport()) {
             giveUp();
         } else {
             timers.after(0, this::goBack);

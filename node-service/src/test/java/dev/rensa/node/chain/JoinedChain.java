@@ -38,7 +38,7 @@ public final class JoinedChain {
         while (!imports.prepare()) {
             // A short chain is prepared in one step.
         }
-        if (!chain.install()) {
+        if (!chain.installer().install()) {
             throw new IllegalStateException("the state lies on the best branch");
         }
         blocks.stream()

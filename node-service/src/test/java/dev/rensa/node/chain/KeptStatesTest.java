@@ -35,7 +35,7 @@ class KeptStatesTest {
             Chain before = Chain.open(network.genesis(), storage, DEPTH);
             accept(before, blocks.subList(1, blocks.size()));
             LateWork background = new LateWork();
-            Chain chain = Chain.open(network.genesis(), storage, DEPTH, background);
+            Chain chain = Chain.open(network.genesis(), storage, DEPTH, background, new ProofOfWork(network.genesis()));
             assertThat(chain.committedStates()).isEmpty();
 
             Block parent = random.nextBoolean() ? blocks.getLast() : blocks.get(height - 1);
@@ -61,7 +61,7 @@ class KeptStatesTest {
         joined.stateImport().store(0, all(state));
         assertThat(joined.stateImport().prepare()).isTrue();
 
-        assertThat(joined.install()).isTrue();
+        assertThat(joined.installer().install()).isTrue();
         accept(joined, blocks.subList(9, 12));
         Chain again = Chain.open(network.genesis(), storage, DEPTH);
 

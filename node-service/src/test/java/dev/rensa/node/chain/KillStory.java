@@ -46,7 +46,7 @@ public final class KillStory {
         try {
             LateWork late = new LateWork();
             int age = 0;
-            Chain chain = Chain.open(tree.network().genesis(), storage, 1_000, late);
+            Chain chain = Chain.open(tree.network().genesis(), storage, 1_000, late, new ProofOfWork(tree.network().genesis()));
             chain.whenStateRootIsComputed(() -> follow(chain));
             for (Block block : tree.blocks()) {
                 try {

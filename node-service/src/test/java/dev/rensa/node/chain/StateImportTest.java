@@ -90,7 +90,7 @@ class StateImportTest {
         StateImport imports = begin();
         imports.store(0, List.of(bucket(), bucket()));
         imports.store(BUCKET, List.of(bucket(2, 8)));
-        assertThat(chain.undoImport()).isFalse();
+        assertThat(chain.installer().undoImport()).isFalse();
         chain = open();
 
         assertThat(chain.isImporting()).isTrue();
@@ -223,7 +223,7 @@ class StateImportTest {
 
     private void undo() {
         int steps = 0;
-        while (!chain.undoImport()) {
+        while (!chain.installer().undoImport()) {
             steps++;
             assertThat(steps).isLessThan(1_100);
         }

@@ -104,7 +104,7 @@ class StateRootTest {
         TestNetwork network = TestNetwork.ofAccounts(3, 3);
         ModelChain model = new ModelChain(network.genesis());
         LateWork background = new LateWork();
-        Chain chain = Chain.open(network.genesis(), new InMemoryStorage(), 100, background);
+        Chain chain = Chain.open(network.genesis(), new InMemoryStorage(), 100, background, new ProofOfWork(network.genesis()));
         List<Block> blocks = model.mineMany(model.block0(), account(8), 5);
         List<Long> heights = new ArrayList<>();
         chain.whenStateRootIsComputed(() -> {
@@ -129,7 +129,7 @@ class StateRootTest {
         ModelChain model = new ModelChain(network.genesis());
         InMemoryStorage storage = new InMemoryStorage();
         LateWork background = new LateWork();
-        Chain killed = Chain.open(network.genesis(), storage, 100, background);
+        Chain killed = Chain.open(network.genesis(), storage, 100, background, new ProofOfWork(network.genesis()));
         background.doAll();
         Block first = model.mine(model.block0(), account(8), List.of(network.transfer(0, 0, account(1), 5, 0)));
         List<Block> blocks = model.mineMany(first, account(8), 2);

@@ -6,6 +6,7 @@ import dev.rensa.node.chain.ChainChange;
 import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.FaultyStorage;
 import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.ProofOfWork;
 import dev.rensa.node.chain.SignatureChecks;
 import dev.rensa.node.chain.StorageException;
 import dev.rensa.node.core.NodeCore;
@@ -150,7 +151,7 @@ final class SimulatedNode implements NodeListener {
             votes = genesis.quorum().map(_ -> new VotingConsensus(genesis, genesis.networkHash(), storage));
             chain = votes.map(consensus ->
                             Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot, consensus))
-                    .orElseGet(() -> Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot));
+                    .orElseGet(() -> Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot, new ProofOfWork(genesis)));
             trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
             mempool = new Mempool(chain, MempoolLimits.DEFAULT, this);

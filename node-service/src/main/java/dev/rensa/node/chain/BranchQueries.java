@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Queries that read more than one block. Thread-safe. */
-final class ChainReader {
+final class BranchQueries {
     /** Branches that fork further below the head than this are not listed. */
     private static final int TIP_WINDOW = 1_000;
 
@@ -18,7 +18,7 @@ final class ChainReader {
     private final Ledger ledger;
     private final BestBranch bestBranch;
 
-    ChainReader(HeaderTree headers, Ledger ledger, BestBranch bestBranch) {
+    BranchQueries(HeaderTree headers, Ledger ledger, BestBranch bestBranch) {
         this.headers = headers;
         this.ledger = ledger;
         this.bestBranch = bestBranch;

@@ -1,0 +1,87 @@
+package dev.rensa.node.chain;
+
+import dev.rensa.protocol.genesis.Allocation;
+import java.util.List;
+
+/** Moves the chain onto the state of a {@link StateImport}, or back to block 0. Writer thread only. */
+public final class SnapshotInstaller {
+    private final List<Allocation> allocations;
+    private final ChainStorage storage;
+    private final HeaderTree headers;
+    private final Ledger ledger;
+    private final BestBranch bestBranch;
+    private final ForkChoice forkChoice;
+    private final BodyIntake bodyIntake;
+    private final StateImport imports;
+    private final WriteGuard guard;
+
+    SnapshotInstaller(
+            List<Allocation> allocations,
+            ChainStorage storage,
+            HeaderTree headers,
+            Ledger ledger,
+            BestBranch bestBranch,
+            ForkChoice forkChoice,
+            BodyIntake bodyIntake,
+            StateImport imports,
+            WriteGuard guard) {
+        this.allocations = allocations;
+        this.storage = storage;
+        this.headers = headers;
+        this.ledger = ledger;
+        this.bestBranch = bestBranch;
+        this.forkChoice = forkChoice;
+        this.bodyIntake = bodyIntake;
+        this.imports = imports;
+        this.guard = guard;
+    }
+
+    /** Whether an import may begin or continue: nothing was connected yet, and no state root is being computed. */
+    public boolean mayImport() {
+        return imports.isUnderWay()
+                || (ledger.head().height() == 0 && ledger.stateRoots().isIdle());
+    }
+
+    /**
+     * Makes the block of a complete import the head, if it lies on the branch of the best header.
+     *
+     * @return whether it does
+     */
+    public boolean install() {
+        return guard.writing(() -> {
+            HeaderRecord target = headers.require(imports.target().orElseThrow());
+            if (!bestBranch.contains(target)) {
+                return false;
+            }
+            HeaderUpdate update = headers.update();
+            HeaderRecord base = imports.stageInstall(update);
+            List<HeaderRecord> completed = bodyIntake.stageCompleted(base, update);
+            ledger.install(update, base, imports.roots());
+            imports.ended();
+            bestBranch.restartAt(base);
+            completed.forEach(forkChoice::offerComplete);
+            forkChoice.restart();
+            storage.sync();
+            return true;
+        });
+    }
+
+    /**
+     * Undoes an import, so that blocks can be applied from block 0. Each call restores a few thousand allocations. Once
+     * started, it must be called until it is done. A crash leaves an empty import.
+     *
+     * @return whether it is done
+     */
+    public boolean undoImport() {
+        return guard.writing(() -> {
+            boolean done = imports.undo(allocations);
+            if (done) {
+                ledger.accountsReplaced();
+                imports.ended();
+                forkChoice.returnToMissingRoot();
+                storage.sync();
+            }
+            return done;
+        });
+    }
+}
