@@ -8,13 +8,14 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.StateKey;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,9 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -99,16 +98,14 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
         }
     }
 
-    /** Applies blocks to the initial balances. The node has validated them, so every payment is covered. */
+    /** Applies blocks to the initial state. */
     private static final class Balances {
         private final Genesis genesis;
-        private final Map<PublicKey, Long> balances = new HashMap<>();
+        private final StateOverlay state = new StateOverlay(StateKey::absent);
 
         Balances(Genesis genesis) {
             this.genesis = genesis;
-            genesis.allocations()
-                    .forEach(allocation -> balances.put(
-                            allocation.account(), allocation.amount().mon()));
+            genesis.allocations().forEach(allocation -> state.put(allocation.toState()));
         }
 
         /** Applies a page; returns the height after its last block. */
@@ -120,7 +117,9 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
                 if (block.height() != height) {
                     throw new SetupException("The node sent block " + block.height() + " instead of " + height + ".");
                 }
-                apply(block);
+                StateTransition.apply(block, genesis.subsidyAt(height), state).ifPresent(why -> {
+                    throw new SetupException("The node sent an invalid block " + block.height() + ": " + why + ".");
+                });
                 height++;
             }
             if (height == first) {
@@ -129,24 +128,13 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
             return height;
         }
 
-        private void apply(Block block) {
-            long income = genesis.subsidyAt(block.height()).mon();
-            for (Transaction transaction : block.transactions()) {
-                add(transaction.sender(), -transaction.cost().mon());
-                add(transaction.recipient(), transaction.amount().mon());
-                income += transaction.fee().mon();
-            }
-            add(block.header().miner(), income);
-        }
-
-        private void add(PublicKey account, long mon) {
-            balances.merge(account, mon, Math::addExact);
-        }
-
         List<Allocation> allocations() {
-            return balances.entrySet().stream()
-                    .filter(entry -> entry.getValue() > 0)
-                    .map(entry -> new Allocation(entry.getKey(), Amount.ofMon(entry.getValue())))
+            return state.changed().stream()
+                    .map(entry -> switch (entry) {
+                        case AccountState account -> account;
+                    })
+                    .filter(account -> !account.balance().isZero())
+                    .map(account -> new Allocation(account.key(), account.balance()))
                     .toList();
         }
     }
