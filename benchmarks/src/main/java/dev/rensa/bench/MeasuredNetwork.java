@@ -5,13 +5,4 @@ package dev.rensa.bench;
  *
  * @param isQuorum whether its nodes are validators that vote, instead of miners
  */
-record MeasuredNetwork(int nodes, boolean isQuorum) {
-
-    static MeasuredNetwork miners(int nodes) {
-        return new MeasuredNetwork(nodes, false);
-    }
-
-    static MeasuredNetwork validators(int nodes) {
-        return new MeasuredNetwork(nodes, true);
-    }
-}
+record MeasuredNetwork(int nodes, boolean isQuorum) {}

@@ -2,7 +2,11 @@ package dev.rensa.bench;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -43,179 +47,98 @@ record Options(
 
     static final String ALL_PARTS = "abcdefghi";
 
-    private static final List<MeasuredNetwork> NETWORKS =
-            List.of(MeasuredNetwork.miners(3), MeasuredNetwork.miners(1), MeasuredNetwork.validators(4));
-
-    private static final Options USUAL = new Options(
-            ALL_PARTS,
-            NETWORKS,
-            60,
-            1_000_000,
-            100_000,
-            3,
-            List.of(3, 10, 50),
-            1 << 20,
-            List.of(10_000, 100_000, 1_000_000),
-            List.of(10_000, 100_000, 1_000_000),
-            400_000,
-            64_000,
-            false,
-            30_000,
-            "");
+    /** Each option that takes a value, with its default. */
+    private static final Map<String, String> USUAL = Map.of(
+            "--networks", "3,1,4q",
+            "--seconds", "60",
+            "--transfers", "1000000",
+            "--accounts", "100000",
+            "--peers", "3",
+            "--nodes", "3,10,50",
+            "--store-blocks", "10000,100000,1000000",
+            "--store-accounts", "10000,100000,1000000",
+            "--markdown", "");
 
     /** Small enough to see in some minutes that everything works. */
-    private static final Options QUICK = new Options(
-            ALL_PARTS,
-            NETWORKS,
-            10,
-            100_000,
-            10_000,
-            2,
-            List.of(3, 10),
-            1 << 18,
-            List.of(10_000),
-            List.of(10_000),
-            10_000,
-            1_000,
-            false,
-            500,
-            "");
+    private static final Map<String, String> QUICK = Map.of(
+            "--seconds", "10",
+            "--transfers", "100000",
+            "--accounts", "10000",
+            "--peers", "2",
+            "--nodes", "3,10",
+            "--store-blocks", "10000",
+            "--store-accounts", "10000");
 
     /** Parts with their options. */
     static Options parse(List<String> arguments) {
-        Options options = arguments.contains("--quick") ? QUICK : USUAL;
+        boolean quick = arguments.contains("--quick");
+        Map<String, String> values = new HashMap<>(quick ? QUICK : Map.of());
         Deque<String> rest = new ArrayDeque<>(arguments);
-        boolean partsNamed = false;
+        Optional<String> parts = Optional.empty();
+        boolean otherPrograms = false;
         while (!rest.isEmpty()) {
             String argument = rest.removeFirst();
             if (!argument.startsWith("--")) {
-                options = options.withParts(argument);
-                partsNamed = true;
+                parts = Optional.of(parts(argument));
             } else if (argument.equals("--peers") && !startsWithNumber(rest)) {
-                options = options.withOtherPrograms();
+                otherPrograms = true;
             } else if (!argument.equals("--quick")) {
-                if (rest.isEmpty()) {
-                    throw new IllegalArgumentException(
-                            argument + " takes a value. ./rensa help lists the options of bench.");
-                }
-                options = options.with(argument, rest.removeFirst());
+                values.put(argument, takeValue(argument, rest));
             }
         }
-        if (options.otherPrograms && !options.parts.contains("f")) {
+        if (otherPrograms && !parts.orElse("f").contains("f")) {
             throw new IllegalArgumentException(
                     "--peers without a number compares part f with other programs. Add part f, or a number for part b.");
         }
-        return options.otherPrograms && !partsNamed ? options.withParts("f") : options;
+        UnaryOperator<String> value = option -> values.getOrDefault(option, USUAL.getOrDefault(option, ""));
+        return new Options(
+                parts.orElse(otherPrograms ? "f" : ALL_PARTS),
+                networks("--networks", value.apply("--networks")),
+                number("--seconds", value.apply("--seconds")),
+                number("--transfers", value.apply("--transfers")),
+                number("--accounts", value.apply("--accounts")),
+                number("--peers", value.apply("--peers")),
+                numbers("--nodes", value.apply("--nodes")),
+                quick ? 1 << 18 : 1 << 20,
+                numbers("--store-blocks", value.apply("--store-blocks")),
+                numbers("--store-accounts", value.apply("--store-accounts")),
+                quick ? 10_000 : 400_000,
+                quick ? 1_000 : 64_000,
+                otherPrograms,
+                quick ? 500 : 30_000,
+                value.apply("--markdown"));
     }
 
     private static boolean startsWithNumber(Deque<String> arguments) {
         return !arguments.isEmpty() && arguments.getFirst().matches("-?\\d.*");
     }
 
-    private Options withOtherPrograms() {
-        return new Options(
-                parts,
-                networks,
-                seconds,
-                transfers,
-                accounts,
-                peers,
-                nodes,
-                blockBytes,
-                storeBlocks,
-                storeAccounts,
-                submissions,
-                singleRequests,
-                true,
-                walletTransfers,
-                markdown);
+    private static String takeValue(String option, Deque<String> rest) {
+        if (!USUAL.containsKey(option)) {
+            throw new IllegalArgumentException("bench has no option '" + option + "'. ./rensa help lists its options.");
+        }
+        if (rest.isEmpty()) {
+            throw new IllegalArgumentException(option + " takes a value. ./rensa help lists the options of bench.");
+        }
+        return rest.removeFirst();
     }
 
-    private Options withParts(String letters) {
+    private static String parts(String letters) {
         if (letters.equals("all")) {
-            return with(ALL_PARTS, networks, seconds, transfers, accounts, peers, nodes, markdown);
+            return ALL_PARTS;
         }
         if (letters.isEmpty() || !letters.chars().allMatch(letter -> ALL_PARTS.indexOf(letter) >= 0)) {
             throw new IllegalArgumentException(
                     "bench has no part '" + letters + "'. There are a to i, all and jmh; ./rensa help explains them.");
         }
-        return with(letters, networks, seconds, transfers, accounts, peers, nodes, markdown);
-    }
-
-    private Options with(String option, String value) {
-        return switch (option) {
-            case "--networks" ->
-                with(parts, networks(option, value), seconds, transfers, accounts, peers, nodes, markdown);
-            case "--seconds" ->
-                with(parts, networks, number(option, value), transfers, accounts, peers, nodes, markdown);
-            case "--transfers" ->
-                with(parts, networks, seconds, number(option, value), accounts, peers, nodes, markdown);
-            case "--accounts" ->
-                with(parts, networks, seconds, transfers, number(option, value), peers, nodes, markdown);
-            case "--peers" ->
-                with(parts, networks, seconds, transfers, accounts, number(option, value), nodes, markdown);
-            case "--nodes" ->
-                with(parts, networks, seconds, transfers, accounts, peers, numbers(option, value), markdown);
-            case "--markdown" -> with(parts, networks, seconds, transfers, accounts, peers, nodes, value);
-            case "--store-blocks" -> withStores(numbers(option, value), storeAccounts);
-            case "--store-accounts" -> withStores(storeBlocks, numbers(option, value));
-            default ->
-                throw new IllegalArgumentException(
-                        "bench has no option '" + option + "'. ./rensa help lists its options.");
-        };
-    }
-
-    private Options with(
-            String newParts,
-            List<MeasuredNetwork> newNetworks,
-            int newSeconds,
-            int newTransfers,
-            int newAccounts,
-            int newPeers,
-            List<Integer> newNodes,
-            String newMarkdown) {
-        return new Options(
-                newParts,
-                newNetworks,
-                newSeconds,
-                newTransfers,
-                newAccounts,
-                newPeers,
-                newNodes,
-                blockBytes,
-                storeBlocks,
-                storeAccounts,
-                submissions,
-                singleRequests,
-                otherPrograms,
-                walletTransfers,
-                newMarkdown);
-    }
-
-    private Options withStores(List<Integer> blocks, List<Integer> accountNumbers) {
-        return new Options(
-                parts,
-                networks,
-                seconds,
-                transfers,
-                accounts,
-                peers,
-                nodes,
-                blockBytes,
-                blocks,
-                accountNumbers,
-                submissions,
-                singleRequests,
-                otherPrograms,
-                walletTransfers,
-                markdown);
+        return letters;
     }
 
     private static List<MeasuredNetwork> networks(String option, String value) {
         return Stream.of(value.split(",", -1))
                 .map(one -> one.endsWith("q")
-                        ? MeasuredNetwork.validators(number(option, one.substring(0, one.length() - 1)))
-                        : MeasuredNetwork.miners(number(option, one)))
+                        ? new MeasuredNetwork(number(option, one.substring(0, one.length() - 1)), true)
+                        : new MeasuredNetwork(number(option, one), false))
                 .toList();
     }
 

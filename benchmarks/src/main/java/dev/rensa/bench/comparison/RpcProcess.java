@@ -2,9 +2,9 @@ package dev.rensa.bench.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.bench.load.Programs;
 import dev.rensa.bench.load.Requests;
 import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -41,7 +41,7 @@ final class RpcProcess implements AutoCloseable {
      * @param command the command line for a port
      */
     RpcProcess(Path directory, Map<String, String> headers, IntFunction<List<String>> command) {
-        int port = Programs.freePort();
+        int port = LocalPorts.free(1).getFirst();
         this.url = URI.create("http://127.0.0.1:" + port + "/");
         this.headers = headers;
         this.log = directory.resolve("output.log");

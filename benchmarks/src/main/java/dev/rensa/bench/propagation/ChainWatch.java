@@ -1,16 +1,10 @@
 package dev.rensa.bench.propagation;
 
 import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.core.NodeListener;
 import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -76,19 +70,4 @@ final class ChainWatch implements NodeListener {
     public void evicted(Transaction transaction, RejectionReason reason) {
         evicted.incrementAndGet();
     }
-
-    @Override
-    public void peerConnected(PeerLink link) {}
-
-    @Override
-    public void peerDisconnected(PeerLink link, Rejection rejection) {}
-
-    @Override
-    public void addressesLearned(PeerInfo from, List<PeerAddress> addresses) {}
-
-    @Override
-    public void baseInstalled(ChainHead base) {}
-
-    @Override
-    public void branchRefused(NodeKey peer, Rejection rejection) {}
 }

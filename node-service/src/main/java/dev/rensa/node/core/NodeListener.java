@@ -26,20 +26,20 @@ public interface NodeListener extends MempoolListener, RelayListener {
      */
     void chainChanged(ChainChange change, Optional<NodeKey> from);
 
-    void peerConnected(PeerLink link);
+    default void peerConnected(PeerLink link) {}
 
-    void peerDisconnected(PeerLink link, Rejection rejection);
+    default void peerDisconnected(PeerLink link, Rejection rejection) {}
 
     /**
      * A peer sent addresses of other nodes, or advertised a host other than its connection's address.
      *
      * @param addresses at most 256, unverified
      */
-    void addressesLearned(PeerInfo from, List<PeerAddress> addresses);
+    default void addressesLearned(PeerInfo from, List<PeerAddress> addresses) {}
 
     /** The node imported the accounts after a block, which is the head now. */
-    void baseInstalled(ChainHead base);
+    default void baseInstalled(ChainHead base) {}
 
     /** A branch with more work is not followed: an alert, since the network may have split permanently. */
-    void branchRefused(NodeKey peer, Rejection rejection);
+    default void branchRefused(NodeKey peer, Rejection rejection) {}
 }

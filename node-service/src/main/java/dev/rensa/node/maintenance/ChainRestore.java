@@ -6,6 +6,7 @@ import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
 import dev.rensa.node.quorum.EpochState;
 import dev.rensa.node.quorum.TrustedBlock;
 import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
@@ -160,11 +161,11 @@ public final class ChainRestore {
     /** Deletes what a crash has left in the directory, and afterwards what the work leaves. */
     private void withScratch(Path scratch, Work work) {
         try {
-            StoreCheck.delete(scratch);
+            Folders.delete(scratch);
             try {
                 work.run();
             } finally {
-                StoreCheck.delete(scratch);
+                Folders.delete(scratch);
             }
         } catch (IOException e) {
             throw new MaintenanceException("The backup " + folder + " or " + scratch + " cannot be used: " + e + ".");

@@ -3,17 +3,15 @@ package dev.rensa.node.maintenance;
 import dev.rensa.node.chain.ChainAudit;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a whole store: its files, its header tree, and all data derived from its canonical blocks. */
@@ -47,11 +45,11 @@ public final class StoreCheck {
      */
     public void run(RocksStorage storage, Path scratch) {
         try {
-            delete(scratch);
+            Folders.delete(scratch);
             try (RocksStorage rebuilt = RocksStorage.open(scratch, false)) {
                 check(storage, rebuilt);
             } finally {
-                delete(scratch);
+                Folders.delete(scratch);
             }
         } catch (StorageException e) {
             throw new MaintenanceException("The store is inconsistent: " + e.getMessage() + ".");
@@ -111,16 +109,5 @@ public final class StoreCheck {
             }
         }
         return block;
-    }
-
-    static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

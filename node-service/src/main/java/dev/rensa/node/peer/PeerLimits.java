@@ -104,45 +104,6 @@ public record PeerLimits(
                 banMillis);
     }
 
-    /** A copy with different time limits. */
-    PeerLimits withTimes(int newHandshakeTimeoutMillis, int newPingIntervalMillis, int newSilenceMillis) {
-        return new PeerLimits(
-                maxPeers,
-                maxOutbound,
-                maxPerAddress,
-                writeQueueBytes,
-                inFlightMessages,
-                inFlightBytes,
-                receiveBytes,
-                sendBytes,
-                workPerSecond,
-                connectTimeoutMillis,
-                newHandshakeTimeoutMillis,
-                newPingIntervalMillis,
-                newSilenceMillis,
-                banMillis);
-    }
-
-    /** A copy with different memory and work limits. */
-    PeerLimits withBudgets(
-            int newInFlightMessages, long newInFlightBytes, long newReceiveBytes, long newSendBytes, int newWork) {
-        return new PeerLimits(
-                maxPeers,
-                maxOutbound,
-                maxPerAddress,
-                writeQueueBytes,
-                newInFlightMessages,
-                newInFlightBytes,
-                newReceiveBytes,
-                newSendBytes,
-                newWork,
-                connectTimeoutMillis,
-                handshakeTimeoutMillis,
-                pingIntervalMillis,
-                silenceMillis,
-                banMillis);
-    }
-
     private static void requireFrame(long bytes, String name) {
         require(
                 bytes >= MessageLimits.MAX_FRAME_BYTES + Integer.BYTES,

@@ -109,7 +109,7 @@ final class StoreFormat {
         }
         for (int former = OLDEST; former < version; former++) {
             // A crash right after an earlier migration may have left it.
-            StoreMigration.delete(database(directory, former));
+            Folders.delete(database(directory, former));
         }
     }
 

@@ -3,14 +3,11 @@ package dev.rensa.node.store;
 import dev.rensa.node.chain.StorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -48,7 +45,7 @@ final class StoreMigration {
         RocksDB.loadLibrary();
         open(directory, source, (original, originalTables) -> {
             SyncMark.open(directory, original.getLatestSequenceNumber()).close();
-            delete(target);
+            Folders.delete(target);
             try (Checkpoint checkpoint = Checkpoint.create(original)) {
                 checkpoint.createCheckpoint(target.toString());
             }
@@ -88,17 +85,5 @@ final class StoreMigration {
 
     private static String label(byte[] name) {
         return new String(name, StandardCharsets.UTF_8);
-    }
-
-    /** Deletes a folder with all that is in it, if it exists. */
-    static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

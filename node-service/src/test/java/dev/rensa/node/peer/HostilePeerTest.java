@@ -24,7 +24,7 @@ class HostilePeerTest {
     private static final Vertx VERTX = Vertx.vertx();
 
     /** The first handshake of a process takes long on a busy machine. */
-    private static final PeerLimits PATIENT = PeerNode.LIMITS.withTimes(10_000, 15_000, 45_000);
+    private static final PeerLimits PATIENT = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 15_000, 45_000);
 
     private PeerNode node;
 
@@ -98,7 +98,7 @@ class HostilePeerTest {
 
     @Test
     void shouldNotWaitForASlowHandshake() throws IOException {
-        restart(PeerNode.LIMITS.withTimes(300, 15_000, 45_000));
+        restart(TestLimits.withTimes(PeerNode.LIMITS, 300, 15_000, 45_000));
         try (Wire wire = new Wire(node)) {
             wire.write(new byte[] {0, 0});
 
@@ -209,7 +209,7 @@ class HostilePeerTest {
 
     @Test
     void shouldGiveUpAPeerThatIsSilent() throws Exception {
-        restart(PeerNode.LIMITS.withTimes(10_000, 100, 400));
+        restart(TestLimits.withTimes(PeerNode.LIMITS, 10_000, 100, 400));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();

@@ -47,7 +47,7 @@ class PeerBudgetTest {
      */
     @Test
     void shouldHoldAllPeersTogetherToOneBudget() throws Exception {
-        PeerLimits patient = PeerNode.LIMITS.withBudgets(16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
+        PeerLimits patient = TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
         restart(patient);
         int long9 = 9 << 20;
         List<Wire> wires = new ArrayList<>();
@@ -77,7 +77,7 @@ class PeerBudgetTest {
 
     @Test
     void shouldGiveUpALongMessageThatTrickles() throws Exception {
-        restart(PeerNode.LIMITS.withTimes(1_000, 60, 1_000));
+        restart(TestLimits.withTimes(PeerNode.LIMITS, 1_000, 60, 1_000));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();
@@ -98,7 +98,7 @@ class PeerBudgetTest {
     @Test
     void shouldRateLimitRequestsWithoutAPenalty() throws Exception {
         int requests = 200;
-        restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, 64L << 20, 2_000));
+        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 64L << 20, 64L << 20, 2_000));
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);
             node.nextConnected();
@@ -121,7 +121,7 @@ class PeerBudgetTest {
     /** Three stalled responses hold all memory. Other peers wait for it only for seconds. */
     @Test
     void shouldSoonDropAPeerThatHoldsContendedMemory() throws Exception {
-        restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
+        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         int trickling = 12 << 20;
         List<Wire> wires = new ArrayList<>();
         for (int key = 2; key < 5; key++) {
@@ -162,7 +162,7 @@ class PeerBudgetTest {
 
     @Test
     void shouldLimitUnsolicitedMessagesToAPartOfTheMemory() throws Exception {
-        restart(PeerNode.LIMITS.withBudgets(16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
+        restart(TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 41L << 20, 64L << 20, 1_000_000));
         List<Wire> wires = new ArrayList<>();
         int length = FrameType.COMPACT_BLOCK.maximumBytes(PeerNode.MAX_BLOCK_BYTES);
         int places = PeerNode.LIMITS.maxInbound();
@@ -183,7 +183,7 @@ class PeerBudgetTest {
     /** It takes longer than a peer may be silent, and is seen to take something all the time. */
     @Test
     void shouldBePatientWithAPeerThatTakesALongMessageSlowly() throws Exception {
-        restart(PeerNode.LIMITS.withTimes(1_000, 60, 1_000));
+        restart(TestLimits.withTimes(PeerNode.LIMITS, 1_000, 60, 1_000));
         int length = 24 << 20;
         try (Wire wire = new Wire(node)) {
             wire.shakeHands(2);

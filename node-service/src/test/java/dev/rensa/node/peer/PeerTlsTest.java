@@ -41,7 +41,7 @@ class PeerTlsTest {
     private static final Vertx VERTX = Vertx.vertx();
 
     /** The first TLS of a process takes seconds on a busy machine. */
-    private static final PeerLimits PATIENT = PeerNode.LIMITS.withTimes(10_000, 15_000, 45_000);
+    private static final PeerLimits PATIENT = TestLimits.withTimes(PeerNode.LIMITS, 10_000, 15_000, 45_000);
 
     @TempDir
     static Path directory;
@@ -88,7 +88,7 @@ class PeerTlsTest {
     void shouldKeepLongMessagesOfManyConnectionsWhole() throws Exception {
         int dialers = 5;
         int rounds = 60;
-        PeerLimits small = PATIENT.withBudgets(2, 64 << 10, 41L << 20, 64L << 20, 1_000_000);
+        PeerLimits small = TestLimits.withBudgets(PATIENT, 2, 64 << 10, 41L << 20, 64L << 20, 1_000_000);
         PeerNode listener = node(1, first.trusting(true, first), small);
         List<PeerLink> links = new ArrayList<>();
         for (int key = 2; key < 2 + dialers; key++) {
@@ -219,7 +219,7 @@ class PeerTlsTest {
     /** Half-open TLS counts as a handshake: it has the same time, and the same number of places. */
     @Test
     void shouldNotWaitForTlsThatNeverBegins() throws Exception {
-        PeerLimits impatient = PeerNode.LIMITS.withTimes(300, 100, 400);
+        PeerLimits impatient = TestLimits.withTimes(PeerNode.LIMITS, 300, 100, 400);
         PeerNode node = kept(PeerNode.start(
                 VERTX, 1, PeerNode.NETWORK, impatient, Set.of(), Optional.of(first.trusting(true, first))));
         List<Socket> silent = new ArrayList<>();

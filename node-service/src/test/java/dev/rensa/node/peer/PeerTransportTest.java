@@ -253,7 +253,7 @@ class PeerTransportTest {
     /** The lower key's dial would win against one at the same moment; an old link loses against any. */
     @Test
     void shouldLetAnOldConnectionGiveWayToItsOwnersNewOne() throws InterruptedException {
-        PeerLimits quick = PeerNode.LIMITS.withTimes(500, 15_000, 45_000);
+        PeerLimits quick = TestLimits.withTimes(PeerNode.LIMITS, 500, 15_000, 45_000);
         PeerNode lower = kept(PeerNode.start(VERTX, 1, PeerNode.NETWORK, quick, Set.of()));
         PeerNode higher = node(2);
         PeerNode restarted = node(2);

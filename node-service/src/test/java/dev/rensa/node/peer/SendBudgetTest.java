@@ -31,7 +31,7 @@ class SendBudgetTest {
 
     @Test
     void shouldShareOneBudgetAndStillSendShortMessages() throws InterruptedException {
-        PeerLimits limits = PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
+        PeerLimits limits = TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         try (PeerNode sender = PeerNode.start(vertx, 1, PeerNode.NETWORK, limits, Set.of());
                 PeerNode first = PeerNode.start(vertx, 2);
                 PeerNode second = PeerNode.start(vertx, 3);
@@ -60,7 +60,7 @@ class SendBudgetTest {
     /** A peer that requests much and reads nothing does not block announcements to others. */
     @Test
     void shouldKeepRoomForNewsWhereAnswersAreNotTaken() throws InterruptedException {
-        PeerLimits limits = PeerNode.LIMITS.withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
+        PeerLimits limits = TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         Message answer = new Message.Bodies(List.of(new EncodedBody(PeerNode.NETWORK, new byte[1 << 20])));
         int requests = 30;
         long roomForAnswers = BUDGET - BUDGET / 4;
@@ -90,7 +90,7 @@ class SendBudgetTest {
     @Test
     void shouldSoonDropSlowReadersWhileOthersWait() throws Exception {
         PeerLimits limits =
-                PeerNode.LIMITS.withTimes(10_000, 1_000, 8_000).withBudgets(16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
+                TestLimits.withBudgets(TestLimits.withTimes(PeerNode.LIMITS, 10_000, 1_000, 8_000), 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         int stepMillis = 50;
         int bytesPerStep = Pace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
         int steps = 30_000 / stepMillis;

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsTimeoutTest {
 
     private static final Vertx VERTX = Vertx.vertx();
-    private static final PeerLimits HASTY = PeerNode.LIMITS.withTimes(500, 15_000, 45_000);
-    private static final PeerLimits PATIENT = PeerNode.LIMITS.withTimes(15_000, 15_000, 45_000);
+    private static final PeerLimits HASTY = TestLimits.withTimes(PeerNode.LIMITS, 500, 15_000, 45_000);
+    private static final PeerLimits PATIENT = TestLimits.withTimes(PeerNode.LIMITS, 15_000, 15_000, 45_000);
 
     @TempDir
     static Path directory;

@@ -1,0 +1,47 @@
+package dev.rensa.node.peer;
+
+/** Variants of {@link PeerLimits} that only tests need. */
+final class TestLimits {
+
+    private TestLimits() {}
+
+    /** A copy with different time limits. */
+    static PeerLimits withTimes(
+            PeerLimits limits, int newHandshakeTimeoutMillis, int newPingIntervalMillis, int newSilenceMillis) {
+        return new PeerLimits(
+                limits.maxPeers(),
+                limits.maxOutbound(),
+                limits.maxPerAddress(),
+                limits.writeQueueBytes(),
+                limits.inFlightMessages(),
+                limits.inFlightBytes(),
+                limits.receiveBytes(),
+                limits.sendBytes(),
+                limits.workPerSecond(),
+                limits.connectTimeoutMillis(),
+                newHandshakeTimeoutMillis,
+                newPingIntervalMillis,
+                newSilenceMillis,
+                limits.banMillis());
+    }
+
+    /** A copy with different memory and work limits. */
+    static PeerLimits withBudgets(
+            PeerLimits limits, int newInFlightMessages, long newInFlightBytes, long newReceiveBytes, long newSendBytes, int newWork) {
+        return new PeerLimits(
+                limits.maxPeers(),
+                limits.maxOutbound(),
+                limits.maxPerAddress(),
+                limits.writeQueueBytes(),
+                newInFlightMessages,
+                newInFlightBytes,
+                newReceiveBytes,
+                newSendBytes,
+                newWork,
+                limits.connectTimeoutMillis(),
+                limits.handshakeTimeoutMillis(),
+                limits.pingIntervalMillis(),
+                limits.silenceMillis(),
+                limits.banMillis());
+    }
+}
