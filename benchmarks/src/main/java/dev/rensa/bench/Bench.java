@@ -31,12 +31,12 @@ public final class Bench {
 
     private Bench() {}
 
-    /** Takes a folder for what is generated, then what {@link Options} describes. */
+    /** Takes a folder for what is generated, then what {@link BenchOptions} describes. */
     public static void main(String[] arguments) throws IOException {
         Path work = Path.of(arguments[0]).toAbsolutePath();
-        Options options;
+        BenchOptions options;
         try {
-            options = Options.parse(List.of(arguments).subList(1, arguments.length));
+            options = BenchOptions.parse(List.of(arguments).subList(1, arguments.length));
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(2);
@@ -55,7 +55,7 @@ public final class Bench {
         System.exit(0);
     }
 
-    private static void run(char part, Report report, Path work, Options options) {
+    private static void run(char part, Report report, Path work, BenchOptions options) {
         Path run = work.resolve("run-" + part);
         ChainFiles.delete(run);
         switch (part) {
@@ -84,7 +84,7 @@ public final class Bench {
         ChainFiles.delete(run);
     }
 
-    private static void singleRequests(Report report, Path directory, Options options) {
+    private static void singleRequests(Report report, Path directory, BenchOptions options) {
         if (!Wrk.isInstalled()) {
             report.progress("single requests are skipped: " + Wrk.MISSING);
             return;

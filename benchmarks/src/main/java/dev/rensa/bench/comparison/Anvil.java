@@ -1,7 +1,7 @@
 package dev.rensa.bench.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import dev.rensa.bench.submission.MeasuredProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class Anvil implements MeasuredProgram {
     }
 
     @Override
-    public Requests prepare(int transfers) {
+    public PostRequests prepare(int transfers) {
         if (signed == 0) {
             rpc.awaitReady("eth_blockNumber");
             senders.forEach(sender -> rpc.call("anvil_setBalance", sender.address(), hex(Long.MAX_VALUE)));

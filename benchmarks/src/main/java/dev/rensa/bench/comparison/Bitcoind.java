@@ -1,7 +1,7 @@
 package dev.rensa.bench.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import dev.rensa.bench.submission.MeasuredProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +59,7 @@ final class Bitcoind implements MeasuredProgram {
     private static final int COINBASE_MATURITY = 100;
 
     /** Their transaction fills a third of a block. */
-    private static final int OUTPUTS_A_SPLIT = 10_000;
+    private static final int OUTPUTS_PER_SPLIT = 10_000;
 
     private static final Coin INPUT = Coin.valueOf(10_000);
     private static final Coin OUTPUT = Coin.valueOf(9_000);
@@ -96,7 +96,7 @@ final class Bitcoind implements MeasuredProgram {
     }
 
     @Override
-    public Requests prepare(int transfers) {
+    public PostRequests prepare(int transfers) {
         if (mining == null) {
             rpc.awaitReady("getblockcount");
             rpc.call("generatetoaddress", COINBASE_MATURITY, key.address());
@@ -104,7 +104,7 @@ final class Bitcoind implements MeasuredProgram {
         }
         List<TransactionOutPoint> coins = new ArrayList<>();
         while (coins.size() < transfers) {
-            coins.addAll(splitReward(Math.min(OUTPUTS_A_SPLIT, transfers - coins.size())));
+            coins.addAll(splitReward(Math.min(OUTPUTS_PER_SPLIT, transfers - coins.size())));
         }
         List<String> transactions = coins.parallelStream()
                 .map(coin -> hex(key.spend(coin, INPUT, List.of(OUTPUT))))

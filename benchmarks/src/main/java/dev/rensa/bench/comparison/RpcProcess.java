@@ -2,7 +2,7 @@ package dev.rensa.bench.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalPorts;
 import java.io.IOException;
@@ -94,11 +94,11 @@ final class RpcProcess implements AutoCloseable {
     }
 
     /** One call for each transaction. Its result must be a string, the transaction's id. */
-    Requests submissions(String method, List<String> transactions) {
-        List<Requests.Post> posts = transactions.stream()
-                .map(transaction -> new Requests.Post(headers, json(method, List.of(transaction))))
+    PostRequests submissions(String method, List<String> transactions) {
+        List<PostRequests.Post> posts = transactions.stream()
+                .map(transaction -> new PostRequests.Post(headers, json(method, List.of(transaction))))
                 .toList();
-        return new Requests(url, posts, OK, "\"result\":\"");
+        return new PostRequests(url, posts, OK, "\"result\":\"");
     }
 
     private static String json(String method, List<Object> parameters) {

@@ -24,7 +24,7 @@ public final class ConfirmBench {
     static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
 
     /** Blocks come once a second on average, as in the networks that users compare with. */
-    private static final long HASHES_A_SECOND = 60_000;
+    private static final long HASHES_PER_SECOND = 60_000;
 
     /** Room for what gathers while no block is found for two seconds. */
     private static final int BLOCK_BYTES = 8 << 20;
@@ -39,15 +39,15 @@ public final class ConfirmBench {
         Duration half = feeding.dividedBy(2);
         Duration warmUp = half.compareTo(LONGEST_WARM_UP) < 0 ? half : LONGEST_WARM_UP;
         double expected = report.signatureCeiling() / nodeCount;
-        int connections = nodeCount * Loads.CONNECTIONS_A_NODE;
+        int connections = nodeCount * Loads.CONNECTIONS_PER_NODE;
         int batches =
                 (int) Math.ceil(expected * SIGNED_SHARE * feeding.plus(warmUp).toSeconds() / connections / BATCH);
         List<FundedAccount> accounts = Loads.accounts(nodeCount);
-        Genesis genesis = TestGenesis.of("bench", HASHES_A_SECOND, BLOCK_BYTES, accounts);
+        Genesis genesis = TestGenesis.of("bench", HASHES_PER_SECOND, BLOCK_BYTES, accounts);
         report.progress("signing %,d transfers".formatted((long) batches * BATCH * connections));
         List<List<SignedLoad>> loads = Loads.sign(genesis, accounts, nodeCount, batches, BATCH);
         Map<String, String> settings =
-                Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_A_SECOND / nodeCount));
+                Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_PER_SECOND / nodeCount));
         try (LocalNetwork network = new LocalNetwork(directory, nodeCount, genesis, settings)) {
             network.start(nodeCount);
             Throughput.Result result =

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 /** The transfers of all connections to the nodes of a network. */
 final class Loads {
 
-    static final int SENDERS_A_CONNECTION = 64;
-    static final int CONNECTIONS_A_NODE = 2;
+    static final int SENDERS_PER_CONNECTION = 64;
+    static final int CONNECTIONS_PER_NODE = 2;
 
     private Loads() {}
 
     /** The accounts that pay. */
     static List<FundedAccount> accounts(int nodeCount) {
-        return IntStream.range(0, nodeCount * CONNECTIONS_A_NODE * SENDERS_A_CONNECTION)
+        return IntStream.range(0, nodeCount * CONNECTIONS_PER_NODE * SENDERS_PER_CONNECTION)
                 .mapToObj(FundedAccount::new)
                 .toList();
     }
@@ -28,10 +28,10 @@ final class Loads {
         List<List<SignedLoad>> loads = new ArrayList<>();
         for (int node = 0; node < nodeCount; node++) {
             List<SignedLoad> ofNode = new ArrayList<>();
-            for (int c = 0; c < CONNECTIONS_A_NODE; c++) {
-                int first = (node * CONNECTIONS_A_NODE + c) * SENDERS_A_CONNECTION;
+            for (int c = 0; c < CONNECTIONS_PER_NODE; c++) {
+                int first = (node * CONNECTIONS_PER_NODE + c) * SENDERS_PER_CONNECTION;
                 ofNode.add(SignedLoad.sign(
-                        genesis, accounts.subList(first, first + SENDERS_A_CONNECTION), batches, batchSize));
+                        genesis, accounts.subList(first, first + SENDERS_PER_CONNECTION), batches, batchSize));
             }
             loads.add(ofNode);
         }

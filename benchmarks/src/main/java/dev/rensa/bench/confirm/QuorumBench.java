@@ -22,7 +22,7 @@ public final class QuorumBench {
     private static final List<Long> LATENCY_SPACINGS_MILLIS = List.of(1_000L, 100L);
 
     /** The steady load of the latency measurements. */
-    private static final int TRANSFERS_A_SECOND = 500;
+    private static final int TRANSFERS_PER_SECOND = 500;
 
     private static final int SMALL_BATCH = 5;
     private static final Duration LONGEST_LATENCY_RUN = Duration.ofSeconds(30);
@@ -57,7 +57,7 @@ public final class QuorumBench {
         int batches = (int) Math.ceil(expected
                 * ConfirmBench.SIGNED_SHARE
                 * feeding.plus(warmUp).toSeconds()
-                / (running * Loads.CONNECTIONS_A_NODE)
+                / (running * Loads.CONNECTIONS_PER_NODE)
                 / ConfirmBench.BATCH);
         Throughput.Result result = measure(
                 "throughput-" + down,
@@ -80,9 +80,9 @@ public final class QuorumBench {
     private void measureLatency(long spacingMillis, int down) {
         Duration run = feeding.compareTo(LONGEST_LATENCY_RUN) < 0 ? feeding : LONGEST_LATENCY_RUN;
         Duration warmUp = run.dividedBy(2);
-        int connections = (validators - down) * Loads.CONNECTIONS_A_NODE;
-        long millisABatch = 1_000L * SMALL_BATCH * connections / TRANSFERS_A_SECOND;
-        int batches = (int) (run.plus(warmUp).toMillis() * 2 / millisABatch);
+        int connections = (validators - down) * Loads.CONNECTIONS_PER_NODE;
+        long millisPerBatch = 1_000L * SMALL_BATCH * connections / TRANSFERS_PER_SECOND;
+        int batches = (int) (run.plus(warmUp).toMillis() * 2 / millisPerBatch);
         Throughput.Result result = measure(
                 "latency-" + spacingMillis + "-" + down,
                 spacingMillis,
@@ -90,7 +90,7 @@ public final class QuorumBench {
                 batches,
                 SMALL_BATCH,
                 warmUp,
-                network -> Throughput.paced(network, millisABatch));
+                network -> Throughput.paced(network, millisPerBatch));
         String what = "submission to finality, " + name(down) + ", blocks each " + spacingMillis + " ms, ";
         String note = "at %.0f transfers/s".formatted(result.perSecond());
         report.add(Figure.of("a", what + "p50", (double) result.p50Millis(), "ms", note));
@@ -115,7 +115,7 @@ public final class QuorumBench {
         Genesis genesis = TestGenesis.ofValidators(
                 "quorum bench", validators, spacingMillis, Block.MAX_TRANSACTION_BYTES / 2, accounts);
         report.progress(
-                "signing %,d transfers".formatted((long) batches * batchSize * running * Loads.CONNECTIONS_A_NODE));
+                "signing %,d transfers".formatted((long) batches * batchSize * running * Loads.CONNECTIONS_PER_NODE));
         List<List<SignedLoad>> loads = Loads.sign(genesis, accounts, running, batches, batchSize);
         try (LocalNetwork network =
                 LocalNetwork.ofValidators(directory.resolve(folder), validators, validators, genesis, Map.of())) {

@@ -69,10 +69,10 @@ public final class Throughput {
     /**
      * One that feeds at a steady rate, to measure how long a transfer takes.
      *
-     * @param millisABatch time from one batch of a connection to its next
+     * @param millisPerBatch time from one batch of a connection to its next
      */
-    static Throughput paced(LocalNetwork network, long millisABatch) {
-        return new Throughput(network, _ -> new Pace(Duration.ofMillis(millisABatch)));
+    static Throughput paced(LocalNetwork network, long millisPerBatch) {
+        return new Throughput(network, _ -> new SteadyRate(Duration.ofMillis(millisPerBatch)));
     }
 
     /**

@@ -24,7 +24,7 @@ final class TipWatch implements AutoCloseable {
 
     TipWatch(LocalNode node) {
         this.node = node;
-        look();
+        poll();
         this.thread = Thread.ofPlatform().daemon().name("watch-" + node.name()).start(this::run);
     }
 
@@ -46,12 +46,12 @@ final class TipWatch implements AutoCloseable {
         while (!closed) {
             LockSupport.parkNanos(PERIOD.toNanos());
             if (!closed) {
-                look();
+                poll();
             }
         }
     }
 
-    private void look() {
+    private void poll() {
         StatusView status = node.client().status();
         long now = System.nanoTime();
         if (sightings.isEmpty() || !last().hash().equals(status.tip())) {

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Calls {
 
-    static final int A_SECOND = 50;
+    static final int PER_SECOND = 50;
     private static final int MAX_WARM_UP_SECONDS = 60;
     private static final Duration BOUND = Duration.ofSeconds(30);
 
@@ -44,8 +44,8 @@ final class Calls {
         try (HttpClient http = HttpClient.newHttpClient();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             long began = System.nanoTime();
-            for (int i = 0; i < seconds * A_SECOND; i++) {
-                long due = began + i * (TimeUnit.SECONDS.toNanos(1) / A_SECOND);
+            for (int i = 0; i < seconds * PER_SECOND; i++) {
+                long due = began + i * (TimeUnit.SECONDS.toNanos(1) / PER_SECOND);
                 LockSupport.parkNanos(due - System.nanoTime());
                 String name = all.get(i % all.size()).getKey();
                 List<String> paths = all.get(i % all.size()).getValue();

@@ -61,7 +61,7 @@ public final class ExplorerBench {
             explorer.awaitReady();
             long began = System.nanoTime();
             long height = explorer.client().get("/api/index").path("height").asLong();
-            long before = Math.max(0, height) * PackedChain.TRANSFERS_A_BLOCK;
+            long before = Math.max(0, height) * PackedChain.TRANSFERS_PER_BLOCK;
             awaitIndex(explorer.client());
             double perSecond = (transfers - before) * 1e9 / (System.nanoTime() - began);
             report.add(Figure.of(
@@ -87,7 +87,7 @@ public final class ExplorerBench {
                             "%s, of %d kinds at %d calls a second in all; p99 of all calls %.1f ms; goal 50",
                             calls.slowest(),
                             kinds.size(),
-                            Calls.A_SECOND,
+                            Calls.PER_SECOND,
                             calls.at(0.99))));
         }
     }

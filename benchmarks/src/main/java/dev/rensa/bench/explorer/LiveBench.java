@@ -32,9 +32,9 @@ public final class LiveBench {
     private static final int SIMULATED_NODES = 50;
 
     /** Two blocks a second of all three together. */
-    private static final long HASHES_A_BLOCK = 15_000;
+    private static final long HASHES_PER_BLOCK = 15_000;
 
-    private static final long HASHES_A_SECOND = 10_000;
+    private static final long HASHES_PER_SECOND = 10_000;
     private static final int BLOCK_BYTES = 1 << 20;
     private static final long BLOCK_MILLIS = 500;
 
@@ -52,8 +52,8 @@ public final class LiveBench {
     }
 
     private static void real(Report report, Path directory, int seconds) {
-        Genesis genesis = TestGenesis.of("bench-live", HASHES_A_BLOCK, BLOCK_BYTES, List.of());
-        Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_A_SECOND));
+        Genesis genesis = TestGenesis.of("bench-live", HASHES_PER_BLOCK, BLOCK_BYTES, List.of());
+        Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_PER_SECOND));
         try (LocalNetwork network = new LocalNetwork(directory, REAL_NODES, genesis, settings)) {
             network.start(REAL_NODES);
             List<URI> urls = network.nodes().stream().map(LocalNode::url).toList();
@@ -106,7 +106,7 @@ public final class LiveBench {
                             Locale.ROOT,
                             "%s, beside two blocks a second and %d calls a second; goal 50",
                             calls.slowest(),
-                            Calls.A_SECOND)));
+                            Calls.PER_SECOND)));
         } finally {
             nodes.forEach(ScriptedNode::close);
         }

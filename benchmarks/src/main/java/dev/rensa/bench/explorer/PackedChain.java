@@ -24,7 +24,7 @@ import java.util.Optional;
 final class PackedChain {
 
     /** As many as b's chain has. */
-    static final int TRANSFERS_A_BLOCK = 2_000;
+    static final int TRANSFERS_PER_BLOCK = 2_000;
 
     /** A node's own bound on a page. */
     private static final int MAX_PAGE_BYTES = 8 << 20;
@@ -50,8 +50,8 @@ final class PackedChain {
     static PackedChain of(Genesis genesis, List<FundedAccount> senders, int transfers, int recipients) {
         PackedChain chain = new PackedChain(genesis, senders.getFirst().publicKey());
         TransferMaker maker = new TransferMaker(genesis, senders, recipients);
-        for (int made = 0; made < transfers; made += TRANSFERS_A_BLOCK) {
-            chain.grow(maker.unsigned(made, Math.min(TRANSFERS_A_BLOCK, transfers - made)));
+        for (int made = 0; made < transfers; made += TRANSFERS_PER_BLOCK) {
+            chain.grow(maker.unsigned(made, Math.min(TRANSFERS_PER_BLOCK, transfers - made)));
         }
         return chain;
     }

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 /** Admitting a block's worth of transactions whose signatures hold, and choosing them for a block. Time a transaction. */
 public class MempoolBenchmark extends Microbenchmark {
 
-    private static final MempoolListener NOBODY = new MempoolListener() {
+    private static final MempoolListener NO_LISTENER = new MempoolListener() {
         @Override
         public void admitted(Transaction transaction, boolean pending) {}
 
@@ -39,7 +39,7 @@ public class MempoolBenchmark extends Microbenchmark {
     }
 
     private Mempool filled() {
-        Mempool mempool = new Mempool(chain, MempoolLimits.DEFAULT, NOBODY);
+        Mempool mempool = new Mempool(chain, MempoolLimits.DEFAULT, NO_LISTENER);
         for (Transaction transaction : transactions) {
             mempool.admit(transaction, 0);
         }

@@ -60,13 +60,13 @@ public final class Wrk {
     }
 
     /** Writes the requests into an existing folder, where they replace earlier ones. */
-    public static Wrk prepare(Path directory, Requests requests) {
+    public static Wrk prepare(Path directory, PostRequests requests) {
         Path script = directory.resolve(SCRIPT);
         Path file = directory.resolve("requests");
         try (InputStream source = Objects.requireNonNull(Wrk.class.getResourceAsStream(SCRIPT));
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
             Files.write(script, source.readAllBytes());
-            for (Requests.Post post : requests.posts()) {
+            for (PostRequests.Post post : requests.posts()) {
                 byte[] bytes = post.toBytes(requests.url());
                 out.write((bytes.length + "\n").getBytes(UTF_8));
                 out.write(bytes);

@@ -33,7 +33,7 @@ public final class PropagationBench implements AutoCloseable {
     /** A load that fifty nodes in one process carry: a thousand transfers a second, and two blocks. */
     private static final int STEADY_TOGETHER = 10;
 
-    private static final int STEADY_TURNS_A_BLOCK = 50;
+    private static final int STEADY_TURNS_PER_BLOCK = 50;
     private static final int STEADY_BLOCKS = 20;
 
     private static final Duration BOUND = Duration.ofMinutes(3);
@@ -41,7 +41,7 @@ public final class PropagationBench implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final List<SocketNode> nodes = new ArrayList<>();
     private final TransferMaker maker;
-    private final int transfersABlock;
+    private final int transfersPerBlock;
     private int made;
 
     private PropagationBench(int nodeCount, int blockBytes) {
@@ -49,7 +49,7 @@ public final class PropagationBench implements AutoCloseable {
                 IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
         Genesis genesis = TestGenesis.of("bench", 2, blockBytes, senders);
         this.maker = new TransferMaker(genesis, senders, SENDERS);
-        this.transfersABlock = blockBytes / Transaction.MIN_BYTES;
+        this.transfersPerBlock = blockBytes / Transaction.MIN_BYTES;
         for (int i = 0; i < nodeCount; i++) {
             nodes.add(new SocketNode(vertx, genesis, i));
         }
@@ -95,14 +95,14 @@ public final class PropagationBench implements AutoCloseable {
         }
         Collections.sort(medians);
         Collections.sort(slowest);
-        double relayed = (double) ROUNDS * transfersABlock * nodes.size();
+        double relayed = (double) ROUNDS * transfersPerBlock * nodes.size();
         String size = nodes.size() + " nodes";
         report.add(Figure.of(
                 "c",
                 "full block to half of " + size,
                 medians.get(ROUNDS / 2),
                 "ms",
-                "%,d transfers that all have already; median of %d blocks".formatted(transfersABlock, ROUNDS)));
+                "%,d transfers that all have already; median of %d blocks".formatted(transfersPerBlock, ROUNDS)));
         report.add(Figure.of("c", "full block to all of " + size, slowest.get(ROUNDS / 2), "ms", ""));
         report.add(Figure.of(
                 "c",
@@ -119,7 +119,7 @@ public final class PropagationBench implements AutoCloseable {
         int rebuiltBefore = sum(ChainWatch::rebuiltAlone);
         long goal = nodes.getFirst().watch().height() + STEADY_BLOCKS;
         for (int block = 0; block < STEADY_BLOCKS; block++) {
-            for (int turn = 0; turn < STEADY_TURNS_A_BLOCK; turn++) {
+            for (int turn = 0; turn < STEADY_TURNS_PER_BLOCK; turn++) {
                 nodes.get(turn % nodes.size()).submit(maker.unsigned(made, STEADY_TOGETHER));
                 made += STEADY_TOGETHER;
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -145,7 +145,7 @@ public final class PropagationBench implements AutoCloseable {
 
     /** Brings a block's worth of transfers to nodes in turn, and waits until all have them. */
     private void spread() {
-        int goal = made + transfersABlock;
+        int goal = made + transfersPerBlock;
         for (int turn = 0; made < goal; turn++) {
             int count = Math.min(TOGETHER, goal - made);
             nodes.get(turn % nodes.size()).submit(maker.unsigned(made, count));

@@ -59,7 +59,7 @@ final class SocketNode implements AutoCloseable {
         this.core = new NodeCore(
                 chain,
                 mempool,
-                new Trust(writer),
+                new SkippedSignatureChecks(writer),
                 serving(),
                 serving(),
                 CLOCK,

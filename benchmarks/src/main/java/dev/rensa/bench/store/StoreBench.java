@@ -21,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 /** (d) Memory, time to connect a block and time to start, as the chain and the number of accounts grow. */
 public final class StoreBench {
 
-    private static final int TRANSFERS_A_BLOCK = 10_000;
+    private static final int TRANSFERS_PER_BLOCK = 10_000;
 
     /** Blocks that are connected to measure one: their middle is the figure. */
     private static final int MEASURED_BLOCKS = 21;
 
-    private static final int TRANSFERS_A_MEASURED_BLOCK = 1_000;
+    private static final int TRANSFERS_PER_MEASURED_BLOCK = 1_000;
     private static final double MEBIBYTE = 1L << 20;
 
     private final Report report;
@@ -68,8 +68,8 @@ public final class StoreBench {
             report.progress("making a ledger of %,d accounts".formatted(accounts));
             TransferMaker maker = new TransferMaker(genesis, senders, accounts);
             try (StoredChain chain = open(f)) {
-                for (int made = 0; made < accounts; made += TRANSFERS_A_BLOCK) {
-                    chain.connect(chain.next(maker.unsigned(made, Math.min(TRANSFERS_A_BLOCK, accounts - made))));
+                for (int made = 0; made < accounts; made += TRANSFERS_PER_BLOCK) {
+                    chain.connect(chain.next(maker.unsigned(made, Math.min(TRANSFERS_PER_BLOCK, accounts - made))));
                 }
             }
         });
@@ -85,8 +85,8 @@ public final class StoreBench {
                             sender -> chain.chain().account(sender.publicKey()).nextNonce())
                     .sum();
             for (int i = 0; i < MEASURED_BLOCKS; i++) {
-                Block block = chain.next(maker.unsigned(number, TRANSFERS_A_MEASURED_BLOCK));
-                number += TRANSFERS_A_MEASURED_BLOCK;
+                Block block = chain.next(maker.unsigned(number, TRANSFERS_PER_MEASURED_BLOCK));
+                number += TRANSFERS_PER_MEASURED_BLOCK;
                 long began = System.nanoTime();
                 chain.connect(block);
                 millis.add((System.nanoTime() - began) / 1e6);
@@ -99,7 +99,7 @@ public final class StoreBench {
                 millis.get(MEASURED_BLOCKS / 2),
                 "ms",
                 "%,d transfers, signatures apart; median of %d"
-                        .formatted(TRANSFERS_A_MEASURED_BLOCK, MEASURED_BLOCKS)));
+                        .formatted(TRANSFERS_PER_MEASURED_BLOCK, MEASURED_BLOCKS)));
         measureProcess(folder, size);
     }
 

@@ -1,6 +1,6 @@
 package dev.rensa.bench.submission;
 
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import dev.rensa.bench.load.SignedLoad;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 final class MeasuredNode implements MeasuredProgram {
 
     /** The miner's default limit per second. A block on request takes only some milliseconds. */
-    private static final long HASHES_A_BLOCK = 20_000;
+    private static final long HASHES_PER_BLOCK = 20_000;
 
     private static final int BLOCK_BYTES = 16 << 20;
     private static final int OK = 200;
 
     private final List<FundedAccount> senders =
             IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
-    private final Genesis genesis = TestGenesis.of("bench", HASHES_A_BLOCK, BLOCK_BYTES, senders);
+    private final Genesis genesis = TestGenesis.of("bench", HASHES_PER_BLOCK, BLOCK_BYTES, senders);
     private final LocalNetwork network;
     private long countedHeight;
     private long confirmed;
@@ -53,16 +53,16 @@ final class MeasuredNode implements MeasuredProgram {
     }
 
     @Override
-    public Requests prepare(int transfers) {
+    public PostRequests prepare(int transfers) {
         SignedLoad load = sign(1, transfers);
-        List<Requests.Post> posts = IntStream.range(0, transfers)
-                .mapToObj(number -> new Requests.Post(Map.of(), load.json(number, genesis.addressPrefix())))
+        List<PostRequests.Post> posts = IntStream.range(0, transfers)
+                .mapToObj(number -> new PostRequests.Post(Map.of(), load.json(number, genesis.addressPrefix())))
                 .toList();
         // The start comes after the signing, so that the first round meets a node that has just become ready.
         if (!node().isRunning()) {
             network.start(1);
         }
-        return new Requests(node().url().resolve("/transactions"), posts, OK, "");
+        return new PostRequests(node().url().resolve("/transactions"), posts, OK, "");
     }
 
     @Override

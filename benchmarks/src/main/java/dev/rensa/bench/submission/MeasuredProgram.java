@@ -1,6 +1,6 @@
 package dev.rensa.bench.submission;
 
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import java.time.Duration;
 
 /** A program that accepts signed transfers as single requests and mines a block per second. */
@@ -16,7 +16,7 @@ public interface MeasuredProgram extends AutoCloseable {
     String version();
 
     /** Signs the next transfers. The program is ready for them afterwards. */
-    Requests prepare(int transfers);
+    PostRequests prepare(int transfers);
 
     /** Mines a block now. */
     void mine();

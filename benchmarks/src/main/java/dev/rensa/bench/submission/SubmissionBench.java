@@ -22,16 +22,16 @@ import java.util.stream.IntStream;
 /** (f) Transfers a second that a node takes into its mempool, in both forms of a batch. */
 public final class SubmissionBench {
 
-    private static final int SENDERS_A_CONNECTION = 8;
+    private static final int SENDERS_PER_CONNECTION = 8;
     private static final int BATCH = 1_000;
 
     /** Blocks once a second keep the mempool small. */
-    private static final long HASHES_A_SECOND = 60_000;
+    private static final long HASHES_PER_SECOND = 60_000;
 
     private static final int BLOCK_BYTES = 16 << 20;
 
     /** A way of submitting: how many connections, how many transfers on each, and what sends one batch. */
-    private record Way(String name, int connections, int batches, int batchSize, Sender sender) {}
+    private record Format(String name, int connections, int batches, int batchSize, Sender sender) {}
 
     @FunctionalInterface
     private interface Sender {
@@ -44,49 +44,49 @@ public final class SubmissionBench {
 
     /** Measures with {@code transfers} a way. */
     public static void run(Report report, Path directory, int transfers) {
-        List<Way> ways = List.of(
-                new Way("JSON lines", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::lines),
-                new Way("packed binary", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::packed));
-        int connections = ways.stream().mapToInt(Way::connections).sum();
+        List<Format> formats = List.of(
+                new Format("JSON lines", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::lines),
+                new Format("packed binary", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::packed));
+        int connections = formats.stream().mapToInt(Format::connections).sum();
         // Each way twice: the first time warms the node up.
-        List<FundedAccount> accounts = IntStream.range(0, 2 * connections * SENDERS_A_CONNECTION)
+        List<FundedAccount> accounts = IntStream.range(0, 2 * connections * SENDERS_PER_CONNECTION)
                 .mapToObj(FundedAccount::new)
                 .toList();
-        Genesis genesis = TestGenesis.of("bench", HASHES_A_SECOND, BLOCK_BYTES, accounts);
-        Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_A_SECOND));
+        Genesis genesis = TestGenesis.of("bench", HASHES_PER_SECOND, BLOCK_BYTES, accounts);
+        Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_PER_SECOND));
         try (LocalNetwork network = new LocalNetwork(directory, 1, genesis, settings)) {
             network.start(1);
             int first = 0;
-            for (Way way : ways) {
-                int width = way.connections() * SENDERS_A_CONNECTION;
-                measure(network, genesis, way, accounts.subList(first, first + width));
-                double perSecond = measure(network, genesis, way, accounts.subList(first + width, first + 2 * width));
+            for (Format format : formats) {
+                int width = format.connections() * SENDERS_PER_CONNECTION;
+                measure(network, genesis, format, accounts.subList(first, first + width));
+                double perSecond = measure(network, genesis, format, accounts.subList(first + width, first + 2 * width));
                 first += 2 * width;
                 report.add(Figure.of(
                         "f",
-                        "submission by " + way.name(),
+                        "submission by " + format.name(),
                         perSecond,
                         "transfers/s",
                         report.ceilingAround(),
                         "%d connections, %d a request, client on the same machine"
-                                .formatted(way.connections(), way.batchSize())));
+                                .formatted(format.connections(), format.batchSize())));
             }
         }
     }
 
-    private static double measure(LocalNetwork network, Genesis genesis, Way way, List<FundedAccount> accounts) {
+    private static double measure(LocalNetwork network, Genesis genesis, Format format, List<FundedAccount> accounts) {
         NodeClient node = network.nodes().getFirst().client();
         List<ToIntFunction<Integer>> senders = new ArrayList<>();
-        for (int c = 0; c < way.connections(); c++) {
-            List<FundedAccount> own = accounts.subList(c * SENDERS_A_CONNECTION, (c + 1) * SENDERS_A_CONNECTION);
-            SignedLoad load = SignedLoad.sign(genesis, own, way.batches(), way.batchSize());
-            senders.add(way.sender().prepare(node, load, genesis.addressPrefix()));
+        for (int c = 0; c < format.connections(); c++) {
+            List<FundedAccount> own = accounts.subList(c * SENDERS_PER_CONNECTION, (c + 1) * SENDERS_PER_CONNECTION);
+            SignedLoad load = SignedLoad.sign(genesis, own, format.batches(), format.batchSize());
+            senders.add(format.sender().prepare(node, load, genesis.addressPrefix()));
         }
         long began = System.nanoTime();
         long accepted = 0;
-        try (ExecutorService threads = Executors.newFixedThreadPool(way.connections())) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(format.connections())) {
             List<Future<Integer>> answers = senders.stream()
-                    .map(sender -> threads.submit(() -> IntStream.range(0, way.batches())
+                    .map(sender -> threads.submit(() -> IntStream.range(0, format.batches())
                             .map(sender::applyAsInt)
                             .sum()))
                     .toList();
@@ -94,15 +94,15 @@ public final class SubmissionBench {
                 accepted += answer.get();
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("submission by " + way.name() + " failed", e);
+            throw new IllegalStateException("submission by " + format.name() + " failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         double seconds = (System.nanoTime() - began) / 1e9;
-        long sent = (long) way.connections() * way.batches() * way.batchSize();
+        long sent = (long) format.connections() * format.batches() * format.batchSize();
         if (accepted != sent) {
             throw new IllegalStateException(
-                    "of %,d transfers by %s only %,d were accepted".formatted(sent, way.name(), accepted));
+                    "of %,d transfers by %s only %,d were accepted".formatted(sent, format.name(), accepted));
         }
         return accepted / seconds;
     }

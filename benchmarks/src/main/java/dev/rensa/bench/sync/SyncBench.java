@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class SyncBench {
 
-    private static final int TRANSFERS_A_BLOCK = 2_000;
+    private static final int TRANSFERS_PER_BLOCK = 2_000;
 
     /** The shorter of the chains whose accounts are joined from has this part of the longer one's transfers. */
     private static final int SHORTER = 5;
@@ -94,8 +94,8 @@ public final class SyncBench {
         TransferMaker maker = new TransferMaker(genesis, senders, accounts);
         try (StoredChain chain =
                 new StoredChain(folder, genesis, senders.getFirst().publicKey())) {
-            for (int made = 0; made < transfers; made += TRANSFERS_A_BLOCK) {
-                chain.connect(chain.next(maker.signed(made, Math.min(TRANSFERS_A_BLOCK, transfers - made))));
+            for (int made = 0; made < transfers; made += TRANSFERS_PER_BLOCK) {
+                chain.connect(chain.next(maker.signed(made, Math.min(TRANSFERS_PER_BLOCK, transfers - made))));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.rensa.bench.wallet;
 
 import dev.rensa.bench.database.BenchPostgres;
-import dev.rensa.bench.load.Requests;
+import dev.rensa.bench.load.PostRequests;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 public final class WalletBench {
 
     private static final int ACCEPTED = 202;
-    private static final long HASHES_A_SECOND = 20_000;
+    private static final long HASHES_PER_SECOND = 20_000;
     private static final Duration BOUND = Duration.ofMinutes(5);
 
     /** Orders before the measured ones, in transfers of one round: the JVMs' compilers take a fifth of the machine at first. */
@@ -42,7 +42,7 @@ public final class WalletBench {
     private final Report report;
     private final FundedAccount treasury = new FundedAccount(0);
     private final Genesis genesis =
-            TestGenesis.of("bench", HASHES_A_SECOND, Block.MAX_TRANSACTION_BYTES, List.of(treasury));
+            TestGenesis.of("bench", HASHES_PER_SECOND, Block.MAX_TRANSACTION_BYTES, List.of(treasury));
     private final String recipient = new Address(genesis.addressPrefix(), new FundedAccount(1).publicKey()).toString();
     private final int transfers;
 
@@ -129,12 +129,12 @@ public final class WalletBench {
     }
 
     /** Transfers whose idempotency keys are a name and a number. */
-    private Requests order(URI url, String name, int count) {
+    private PostRequests order(URI url, String name, int count) {
         String json = "{\"recipient\":\"%s\",\"amount\":1,\"fee\":0}".formatted(recipient);
-        List<Requests.Post> posts = IntStream.range(0, count)
-                .mapToObj(number -> new Requests.Post(Map.of("Idempotency-Key", name + "-" + number), json))
+        List<PostRequests.Post> posts = IntStream.range(0, count)
+                .mapToObj(number -> new PostRequests.Post(Map.of("Idempotency-Key", name + "-" + number), json))
                 .toList();
-        return new Requests(url, posts, ACCEPTED, "");
+        return new PostRequests(url, posts, ACCEPTED, "");
     }
 
     private double micros(Duration before, Duration after) {

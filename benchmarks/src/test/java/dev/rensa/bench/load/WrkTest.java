@@ -61,10 +61,10 @@ class WrkTest {
         server.start();
         try {
             URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
-            List<Requests.Post> posts = bodies.stream()
-                    .map(body -> new Requests.Post(Map.of(), body))
+            List<PostRequests.Post> posts = bodies.stream()
+                    .map(body -> new PostRequests.Post(Map.of(), body))
                     .toList();
-            Wrk.prepare(directory, new Requests(url, posts, 200, "good")).replay();
+            Wrk.prepare(directory, new PostRequests(url, posts, 200, "good")).replay();
         } finally {
             server.stop(0);
         }

@@ -43,20 +43,20 @@ final class BackgroundThread implements BackgroundWork, AutoCloseable {
         try {
             result = work.get();
         } catch (StorageException e) {
-            tellWriter(() -> {
+            postToWriter(() -> {
                 throw e;
             });
             return;
         } catch (RuntimeException | Error e) {
-            tellWriter(() -> {
+            postToWriter(() -> {
                 throw new AssertionError(name + " failed", e);
             });
             return;
         }
-        tellWriter(() -> whenDone.accept(result));
+        postToWriter(() -> whenDone.accept(result));
     }
 
-    private void tellWriter(Runnable task) {
+    private void postToWriter(Runnable task) {
         try {
             writer.execute(task);
         } catch (RejectedExecutionException e) {

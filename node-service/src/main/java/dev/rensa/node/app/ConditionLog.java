@@ -18,8 +18,8 @@ final class ConditionLog {
     private final String over;
     private final int graceChecks;
     private final Consumer<String> warnings;
-    private final Consumer<String> news;
-    private @Nullable Object told;
+    private final Consumer<String> infos;
+    private @Nullable Object loggedKind;
     private int checksSinceLogged;
     private int failedChecks;
 
@@ -42,12 +42,12 @@ final class ConditionLog {
             int graceChecks,
             String over,
             Consumer<String> warnings,
-            Consumer<String> news) {
+            Consumer<String> infos) {
         this.source = source;
         this.graceChecks = graceChecks;
         this.over = over;
         this.warnings = warnings;
-        this.news = news;
+        this.infos = infos;
     }
 
     /** To be called every few seconds. */
@@ -56,14 +56,14 @@ final class ConditionLog {
         checksSinceLogged++;
         failedChecks = now.isPresent() ? failedChecks + 1 : 0;
         if (now.isEmpty()) {
-            if (told != null) {
-                news.accept(over);
+            if (loggedKind != null) {
+                infos.accept(over);
             }
-            told = null;
+            loggedKind = null;
         } else if (failedChecks >= graceChecks
-                && (!now.get().kind().equals(told) || checksSinceLogged >= REPEAT_CHECKS)) {
+                && (!now.get().kind().equals(loggedKind) || checksSinceLogged >= REPEAT_CHECKS)) {
             warnings.accept(now.get().sentence());
-            told = now.get().kind();
+            loggedKind = now.get().kind();
             checksSinceLogged = 0;
         }
     }

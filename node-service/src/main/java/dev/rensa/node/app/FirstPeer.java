@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * Whether a node that has started still waits for its first peer. Nodes that start together would otherwise be ready
  * before they are connected, and each would mine a chain of its own. A node that knows of no other does not wait,
- * because it must be able to start a network alone. The wait never takes longer than {@link #PATIENCE_MILLIS}, whatever
+ * because it must be able to start a network alone. The wait never takes longer than {@link #MAX_WAIT_MILLIS}, whatever
  * name servers and other nodes do.
  *
  * <p>Thread-safe.
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 final class FirstPeer {
 
     /** Time for several attempts, of which each may take as long as a connection and a handshake: 8 s. */
-    static final long PATIENCE_MILLIS = 20_000;
+    static final long MAX_WAIT_MILLIS = 20_000;
 
     /**
      * The reasons that are typical of a starting node. Other refusals come from a node that answers, and seldom change.
@@ -56,7 +56,7 @@ final class FirstPeer {
 
     boolean isAwaited() {
         if (!over) {
-            over = connected.getAsBoolean() || monotonicMillis.getAsLong() - beganMillis >= PATIENCE_MILLIS;
+            over = connected.getAsBoolean() || monotonicMillis.getAsLong() - beganMillis >= MAX_WAIT_MILLIS;
         }
         return !over && (!searched || candidates.get().stream().anyMatch(FirstPeer::mayAnswer));
     }

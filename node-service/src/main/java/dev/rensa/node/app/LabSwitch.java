@@ -94,16 +94,16 @@ final class LabSwitch implements LabControl {
         });
     }
 
-    private static Function<Lab, Optional<Rejection>> healing(Consumer<Lab> deed) {
+    private static Function<Lab, Optional<Rejection>> healing(Consumer<Lab> action) {
         return it -> {
-            deed.accept(it);
+            action.accept(it);
             return Optional.empty();
         };
     }
 
-    private CompletionStage<Void> order(Function<Lab, Optional<Rejection>> deed) {
+    private CompletionStage<Void> order(Function<Lab, Optional<Rejection>> action) {
         Lab present = lab.orElseThrow(() -> new ProblemException(OFF));
-        return writer.call(() -> deed.apply(present))
+        return writer.call(() -> action.apply(present))
                 .thenAccept(refusal -> refusal.ifPresent(why -> {
                     throw new ProblemException(why);
                 }));

@@ -22,7 +22,7 @@ final class MempoolRestore {
 
     private static final Logger LOG = Logger.getLogger(MempoolRestore.class);
 
-    private final Queue<List<Transaction>> unjudged = new ConcurrentLinkedQueue<>();
+    private final Queue<List<Transaction>> unvalidated = new ConcurrentLinkedQueue<>();
 
     /**
      * Offers all of them, in order.
@@ -33,14 +33,14 @@ final class MempoolRestore {
     void begin(
             List<Transaction> saved, Executor writer, BiConsumer<List<Transaction>, Consumer<List<Admission>>> submit) {
         for (int start = 0; start < saved.size(); start += BATCH) {
-            unjudged.add(saved.subList(start, Math.min(start + BATCH, saved.size())));
+            unvalidated.add(saved.subList(start, Math.min(start + BATCH, saved.size())));
         }
-        List.copyOf(unjudged)
-                .forEach(batch -> writer.execute(() -> submit.accept(batch, admissions -> judged(batch, admissions))));
+        List.copyOf(unvalidated)
+                .forEach(batch -> writer.execute(() -> submit.accept(batch, admissions -> onValidated(batch, admissions))));
     }
 
-    private void judged(List<Transaction> batch, List<Admission> admissions) {
-        unjudged.remove(batch);
+    private void onValidated(List<Transaction> batch, List<Admission> admissions) {
+        unvalidated.remove(batch);
         long taken = admissions.stream()
                 .filter(admission -> !(admission instanceof Admission.Refused))
                 .count();
@@ -49,10 +49,10 @@ final class MempoolRestore {
 
     /** The transactions to save: those in the mempool, followed by the restored ones that are not validated yet. */
     List<Transaction> with(List<Transaction> waiting) {
-        if (unjudged.isEmpty()) {
+        if (unvalidated.isEmpty()) {
             return waiting;
         }
-        return Stream.concat(waiting.stream(), unjudged.stream().flatMap(List::stream))
+        return Stream.concat(waiting.stream(), unvalidated.stream().flatMap(List::stream))
                 .distinct()
                 .toList();
     }

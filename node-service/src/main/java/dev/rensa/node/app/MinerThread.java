@@ -54,7 +54,7 @@ final class MinerThread implements Miner, AutoCloseable {
     private final WorkLoop loop;
 
     /** The requested replacement of the current template. Miner thread only. */
-    private @Nullable CompletionStage<BlockDraft> fresher;
+    private @Nullable CompletionStage<BlockDraft> nextDraft;
 
     /** Prepares the thread; {@link #begin} starts it. */
     MinerThread(BlockMaker maker, NodeConfig.Mining config, PublicKey account) {
@@ -108,8 +108,8 @@ final class MinerThread implements Miner, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<List<Block>> mine(Optional<PublicKey> wished, int count) {
-        return requested.mine(wished.orElse(account), count);
+    public CompletionStage<List<Block>> mine(Optional<PublicKey> requestedAccount, int count) {
+        return requested.mine(requestedAccount.orElse(account), count);
     }
 
     /** Ends the search within a slice. */
@@ -142,9 +142,9 @@ final class MinerThread implements Miner, AutoCloseable {
 
     /** Uses the template that was requested during the last search, if it still builds on the head. */
     private BlockTemplate nextTemplate() throws InterruptedException {
-        CompletionStage<BlockDraft> asked = fresher;
+        CompletionStage<BlockDraft> asked = nextDraft;
         if (asked != null) {
-            fresher = null;
+            nextDraft = null;
             BlockTemplate template = BlockMaker.await(asked).complete();
             if (maker.isCurrent(template)) {
                 return template;
@@ -159,7 +159,7 @@ final class MinerThread implements Miner, AutoCloseable {
         long bytesAtStart = maker.bytesWaiting();
         HashBudget budget = new HashBudget(maxHashesPerSecond, beganNanos);
         long slice = Math.clamp(maxHashesPerSecond * SLICE_NANOS / TimeUnit.SECONDS.toNanos(1), 1, MAX_SLICE);
-        for (long nonce = 0; isWorthwhile(template, beganNanos, bytesAtStart); nonce += slice) {
+        for (long nonce = 0; isWorthSearching(template, beganNanos, bytesAtStart); nonce += slice) {
             long waitNanos = budget.nanosUntil(slice, System.nanoTime());
             if (waitNanos > 0) {
                 TimeUnit.NANOSECONDS.sleep(waitNanos);
@@ -176,15 +176,15 @@ final class MinerThread implements Miner, AutoCloseable {
         }
     }
 
-    private boolean isWorthwhile(BlockTemplate template, long beganNanos, long bytesAtStart) {
+    private boolean isWorthSearching(BlockTemplate template, long beganNanos, long bytesAtStart) {
         long ageNanos = System.nanoTime() - beganNanos;
         boolean outdated = ageNanos > STALE_NANOS
                 || (ageNanos > REFRESH_NANOS && !template.full() && maker.bytesWaiting() != bytesAtStart);
-        if (outdated && fresher == null) {
+        if (outdated && nextDraft == null) {
             // Keep searching until the new template arrives, so that a busy writer does not pause mining.
-            fresher = maker.draft(account);
+            nextDraft = maker.draft(account);
         }
-        boolean replaced = fresher != null && fresher.toCompletableFuture().isDone();
+        boolean replaced = nextDraft != null && nextDraft.toCompletableFuture().isDone();
         return !loop.isClosed() && isRunning() && !replaced && maker.isCurrent(template);
     }
 }

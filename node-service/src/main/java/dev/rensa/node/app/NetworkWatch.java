@@ -99,7 +99,7 @@ final class NetworkWatch implements NetworkReport {
 
     /** Reports a cut link without waiting for the next dial. */
     private Optional<Rejection> whyNot(Candidate candidate) {
-        Optional<Rejection> cut = candidate.nodeKey().flatMap(key -> node.peers.lab.flatMap(lab -> lab.judge(key)));
+        Optional<Rejection> cut = candidate.nodeKey().flatMap(key -> node.peers.lab.flatMap(lab -> lab.check(key)));
         return candidate.state() == Candidate.State.CONNECTED ? Optional.empty() : cut.or(candidate::rejection);
     }
 

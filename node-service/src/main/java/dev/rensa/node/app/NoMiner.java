@@ -37,7 +37,7 @@ record NoMiner(PublicKey account) implements Miner {
     public void rest(Duration time) {}
 
     @Override
-    public CompletionStage<List<Block>> mine(Optional<PublicKey> wished, int count) {
+    public CompletionStage<List<Block>> mine(Optional<PublicKey> requestedAccount, int count) {
         return CompletableFuture.failedFuture(refusal());
     }
 

@@ -35,7 +35,7 @@ final class NodeEvents implements NodeListener {
     private static final Logger LOG = Logger.getLogger(NodeEvents.class);
 
     /** Rate-limited, because peers can connect, disconnect and cause forks at will. */
-    private final RateLimitedLog told = new RateLimitedLog(LOG, 60);
+    private final RateLimitedLog infos = new RateLimitedLog(LOG, 60);
 
     private final RateLimitedLog alerts = new RateLimitedLog(LOG, 6);
 
@@ -68,49 +68,49 @@ final class NodeEvents implements NodeListener {
         counters.blocksConnected(change.connected().size(), from.isPresent());
         if (change.isReorganisation()) {
             counters.reorganised();
-            tellReorganisation(change);
+            publishReorganisation(change);
         }
-        change.connected().forEach(block -> tellBlock(block, from));
+        change.connected().forEach(block -> publishBlock(block, from));
     }
 
     @Override
     public void admitted(Transaction transaction, boolean pending) {
-        tell(transaction, pending ? "pending" : "queued", null, null);
+        publish(transaction, pending ? "pending" : "queued", null, null);
     }
 
     @Override
     public void promoted(Transaction transaction) {
-        tell(transaction, "pending", null, null);
+        publish(transaction, "pending", null, null);
     }
 
     @Override
     public void returned(Transaction transaction, boolean pending) {
-        tell(transaction, "returned", null, null);
+        publish(transaction, "returned", null, null);
     }
 
     @Override
     public void evicted(Transaction transaction, RejectionReason reason) {
         counters.evicted(reason);
-        tell(transaction, reason == RejectionReason.EXPIRED ? "expired" : "evicted", reason, null);
+        publish(transaction, reason == RejectionReason.EXPIRED ? "expired" : "evicted", reason, null);
     }
 
     @Override
     public void replaced(Transaction transaction, Transaction by) {
         counters.evicted(RejectionReason.REPLACED);
-        tell(transaction, "replaced", RejectionReason.REPLACED, by);
+        publish(transaction, "replaced", RejectionReason.REPLACED, by);
     }
 
     @Override
     public void peerConnected(PeerLink link) {
-        tell(link.info(), "connected", null);
-        told.info(() ->
+        publish(link.info(), "connected", null);
+        infos.info(() ->
                 "Connected to " + describe(link.info()) + " at " + link.info().remoteAddress());
     }
 
     @Override
     public void peerDisconnected(PeerLink link, Rejection rejection) {
-        tell(link.info(), "disconnected", rejection.reason().code());
-        told.info(() -> "Disconnected from " + describe(link.info()) + ": " + rejection);
+        publish(link.info(), "disconnected", rejection.reason().code());
+        infos.info(() -> "Disconnected from " + describe(link.info()) + ": " + rejection);
     }
 
     @Override
@@ -146,8 +146,8 @@ final class NodeEvents implements NodeListener {
         counters.relay().blockPropagated(millis);
     }
 
-    private void tellReorganisation(ChainChange change) {
-        told.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks abandoned, "
+    private void publishReorganisation(ChainChange change) {
+        infos.info(() -> "Reorganisation: " + change.disconnected().size() + " blocks abandoned, "
                 + change.connected().size() + " connected above height "
                 + change.fork().height());
         long now = clock.millis();
@@ -173,7 +173,7 @@ final class NodeEvents implements NodeListener {
                 .count());
     }
 
-    private void tellBlock(Block block, Optional<NodeKey> from) {
+    private void publishBlock(Block block, Optional<NodeKey> from) {
         long now = clock.millis();
         stream.publish(
                 EventType.BLOCK,
@@ -204,7 +204,7 @@ final class NodeEvents implements NodeListener {
                         .toList());
     }
 
-    private void tell(
+    private void publish(
             Transaction transaction, String state, @Nullable RejectionReason reason, @Nullable Transaction replacedBy) {
         if (stream.wants(EventType.TRANSACTION)) {
             long now = clock.millis();
@@ -221,7 +221,7 @@ final class NodeEvents implements NodeListener {
         }
     }
 
-    private void tell(PeerInfo peer, String state, @Nullable String code) {
+    private void publish(PeerInfo peer, String state, @Nullable String code) {
         long now = clock.millis();
         stream.publish(
                 EventType.PEER,

@@ -147,7 +147,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
         try {
             for (int i = from; i < to; i++) {
                 Transaction transaction = transactions.get(i);
-                valid[i] = mayRepeat ? holdsOrDid(transaction) : signatureHolds.test(transaction);
+                valid[i] = mayRepeat ? verifyOrRecall(transaction) : signatureHolds.test(transaction);
             }
             return true;
         } catch (RuntimeException | Error e) {
@@ -165,7 +165,7 @@ final class ParallelSignatureChecks implements SignatureChecks, AutoCloseable {
         });
     }
 
-    private boolean holdsOrDid(Transaction transaction) {
+    private boolean verifyOrRecall(Transaction transaction) {
         if (verified.contains(transaction.id())) {
             return true;
         }

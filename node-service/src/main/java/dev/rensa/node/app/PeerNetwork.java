@@ -57,7 +57,7 @@ final class PeerNetwork implements AutoCloseable {
                 () -> localTip(chain.head()),
                 clock,
                 names,
-                lab.<LinkRule>map(it -> it::judge).orElse(LinkRule.ALLOW_ALL),
+                lab.<LinkRule>map(it -> it::check).orElse(LinkRule.ALLOW_ALL),
                 lab.<PeerEvents>map(it -> it).orElse(logic),
                 writer);
         this.search =

@@ -180,13 +180,13 @@ final class RunningValidatorControl implements ValidatorControl {
     }
 
     /** Runs a command that may refuse. */
-    private CompletionStage<Void> order(Supplier<Optional<Rejection>> deed) {
+    private CompletionStage<Void> order(Supplier<Optional<Rejection>> action) {
         if (!isValidator()) {
             throw new ProblemException(
                     RejectionReason.NOT_A_VALIDATOR,
                     "this node is not a validator, so it has no vote: ask a validator (see /validators)");
         }
-        return writer.call(deed)
+        return writer.call(action)
                 .thenAccept(refusal -> refusal.ifPresent(why -> {
                     throw new ProblemException(why.reason(), why.detail());
                 }));

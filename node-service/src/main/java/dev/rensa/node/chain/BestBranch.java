@@ -27,7 +27,7 @@ final class BestBranch {
     private volatile long firstMissing;
 
     /** Counts the moves to branches that do not contain the one before. Only the writer thread sets it. */
-    private volatile long turns;
+    private volatile long switches;
 
     /** Set by the writer thread. */
     private volatile boolean held;
@@ -109,7 +109,7 @@ final class BestBranch {
     /** Only the writer thread counts; it is volatile for readers. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void countTurn() {
-        turns++;
+        switches++;
     }
 
     /** To be called when a body was stored. */
@@ -139,15 +139,15 @@ final class BestBranch {
     }
 
     /** Changes whenever the best branch switches to one that does not contain it. Values never repeat. */
-    long turns() {
-        return turns;
+    long switches() {
+        return switches;
     }
 
     ChainView.MissingRange missing() {
         if (held) {
-            return new ChainView.MissingRange(tip.height() + 1, tip.height(), turns);
+            return new ChainView.MissingRange(tip.height() + 1, tip.height(), switches);
         }
-        return new ChainView.MissingRange(firstMissing, tip.height(), turns);
+        return new ChainView.MissingRange(firstMissing, tip.height(), switches);
     }
 
     List<BlockEntry> missingBodies(long from, long to) {

@@ -59,7 +59,7 @@ final class BodyRules {
         return checkRoot(block)
                 .<PreparedBlock>map(why -> new PreparedBlock.Mismatched(block.hash(), why))
                 .or(() -> check(block).map(why -> new PreparedBlock.Broken(block.hash(), why)))
-                .orElseGet(() -> new PreparedBlock.Sound(new CheckedBlock(block, body.get())));
+                .orElseGet(() -> new PreparedBlock.Valid(new CheckedBlock(block, body.get())));
     }
 
     /** The rules of a body that matches its header. One that breaks them makes the block invalid for ever. */

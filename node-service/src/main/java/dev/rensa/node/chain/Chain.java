@@ -352,8 +352,8 @@ public final class Chain implements ChainView {
     }
 
     @Override
-    public boolean isBaseDoubted() {
-        return forkChoice.isBaseDoubted();
+    public boolean isBaseContested() {
+        return forkChoice.isBaseContested();
     }
 
     @Override

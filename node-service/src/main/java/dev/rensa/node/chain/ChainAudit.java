@@ -159,7 +159,7 @@ public final class ChainAudit {
     /** Applies the next canonical block and compares what is stored of it. */
     public void replay(Block block) {
         if (block.height() <= appliedAbove) {
-            look(block);
+            checkBody(block);
             return;
         }
         BlockOutcome outcome = replayed.acceptBlock(block, HeaderAudit.END_OF_TIME_MILLIS);
@@ -181,8 +181,8 @@ public final class ChainAudit {
     }
 
     /** Runs the checks of a block that need no accounts. */
-    private void look(Block block) {
-        if (!(replayed.prepare(block) instanceof PreparedBlock.Sound)) {
+    private void checkBody(Block block) {
+        if (!(replayed.prepare(block) instanceof PreparedBlock.Valid)) {
             throw new StorageException("the body of block " + block.height() + " (" + block.hash()
                     + ") belongs to another block or breaks a rule");
         }

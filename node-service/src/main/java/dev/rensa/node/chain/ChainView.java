@@ -60,7 +60,7 @@ public interface ChainView extends StateReader {
      * Whether a branch with more work than the head's was refused because it forks below the base. The imported
      * accounts may then differ from those of all other nodes.
      */
-    boolean isBaseDoubted();
+    boolean isBaseContested();
 
     /**
      * States after checkpoints that canonical headers commit to, the newest first; at most two, none right after a

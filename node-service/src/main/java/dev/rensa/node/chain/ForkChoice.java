@@ -318,7 +318,7 @@ final class ForkChoice {
     /**
      * Whether a branch that was refused because it forks below the base has more work than the head's. From any thread.
      */
-    boolean isBaseDoubted() {
+    boolean isBaseContested() {
         return mostRefusedBelowBase.compareTo(ledger.head().work()) > 0;
     }
 

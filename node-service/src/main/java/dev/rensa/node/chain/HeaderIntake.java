@@ -38,13 +38,13 @@ final class HeaderIntake {
      * @param proven whether it was seen before that they lead to enough work
      */
     HeaderOutcome accept(List<BlockHeader> offered, boolean proven, long nowMillis) {
-        Optional<HeaderOutcome> refused = judgeAll(offered, nowMillis);
+        Optional<HeaderOutcome> refused = validateAll(offered, nowMillis);
         if (added.isEmpty()) {
             return refused.orElseGet(() -> new HeaderOutcome.Accepted(0, last.entry()));
         }
         HeaderRecord fork = update.require(added.getFirst().parent());
         if (!proven) {
-            Optional<HeaderOutcome> unworthy = judgeWork(HeaderBranch.at(fork), offered);
+            Optional<HeaderOutcome> unworthy = checkWork(HeaderBranch.at(fork), offered);
             if (unworthy.isPresent()) {
                 return refused.or(() -> unworthy).get();
             }
@@ -70,17 +70,17 @@ final class HeaderIntake {
                             RejectionReason.UNKNOWN_PARENT,
                             "the headers do not continue from the tip of the branch, block " + branch.tip()));
         }
-        branch.recent().forEach(update::foresee);
-        Optional<HeaderOutcome> refused = judgeAll(offered, nowMillis);
+        branch.recent().forEach(update::putTentative);
+        Optional<HeaderOutcome> refused = validateAll(offered, nowMillis);
         // Some may have arrived from another peer and been stored meanwhile.
         if (refused.isPresent() || added.isEmpty() || added.size() < offered.size()) {
             return refused.orElseGet(() -> new HeaderOutcome.Accepted(0, last.entry()));
         }
-        return judgeWork(branch, offered).orElseGet(() -> new HeaderOutcome.Proven(branch.extendedBy(added)));
+        return checkWork(branch, offered).orElseGet(() -> new HeaderOutcome.Proven(branch.extendedBy(added)));
     }
 
     /** Checks whether the work of the headers permits storing them. */
-    private Optional<HeaderOutcome> judgeWork(HeaderBranch below, List<BlockHeader> offered) {
+    private Optional<HeaderOutcome> checkWork(HeaderBranch below, List<BlockHeader> offered) {
         HeaderRecord tip = added.getLast();
         if (forkChoice.isTooDeep(below.forkRecord())) {
             // The branch is refused before it is stored. That raises an alert only if it has more work.
@@ -99,7 +99,7 @@ final class HeaderIntake {
         return new HeaderOutcome.Rejected(offered.indexOf(added.getLast().header()), why);
     }
 
-    private Optional<HeaderOutcome> judgeAll(List<BlockHeader> offered, long nowMillis) {
+    private Optional<HeaderOutcome> validateAll(List<BlockHeader> offered, long nowMillis) {
         List<BlockHash> hashes = offered.stream().map(BlockHeader::hash).toList();
         for (int i = 1; i < offered.size(); i++) {
             if (!offered.get(i).parent().equals(hashes.get(i - 1))) {
@@ -110,7 +110,7 @@ final class HeaderIntake {
         for (int i = 0; i < offered.size() && refused.isEmpty(); i++) {
             int index = i;
             refused =
-                    judge(offered.get(i), hashes.get(i), nowMillis).map(why -> new HeaderOutcome.Rejected(index, why));
+                    validate(offered.get(i), hashes.get(i), nowMillis).map(why -> new HeaderOutcome.Rejected(index, why));
         }
         return refused;
     }
@@ -122,11 +122,11 @@ final class HeaderIntake {
                 "header " + hash + " is not the child of " + before + ", the previous header");
     }
 
-    private Optional<Rejection> judge(BlockHeader header, BlockHash hash, long nowMillis) {
+    private Optional<Rejection> validate(BlockHeader header, BlockHash hash, long nowMillis) {
         HeaderRecord known = update.find(hash);
         if (known != null) {
             last = known;
-            return judgeKnown(known);
+            return checkKnown(known);
         }
         // R-H3: the parent is known and valid.
         HeaderRecord parent = update.find(header.parent());
@@ -148,7 +148,7 @@ final class HeaderIntake {
         return broken;
     }
 
-    private Optional<Rejection> judgeKnown(HeaderRecord known) {
+    private Optional<Rejection> checkKnown(HeaderRecord known) {
         if (known.isInvalid()) {
             return Optional.of(forkChoice.rejectionOf(known.hash()));
         }

@@ -39,7 +39,7 @@ final class HeaderUpdate {
     }
 
     /** Makes a header readable without storing it. The update must not be committed afterwards. */
-    void foresee(HeaderRecord record) {
+    void putTentative(HeaderRecord record) {
         staged.put(record.hash(), record);
     }
 

@@ -9,7 +9,7 @@ public sealed interface PreparedBlock {
     BlockHash hash();
 
     /** The body satisfies every rule that needs neither accounts nor cryptography. */
-    record Sound(CheckedBlock checked) implements PreparedBlock {
+    record Valid(CheckedBlock checked) implements PreparedBlock {
         @Override
         public BlockHash hash() {
             return checked.block().hash();

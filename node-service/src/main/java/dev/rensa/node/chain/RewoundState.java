@@ -42,7 +42,7 @@ final class RewoundState implements StorageSnapshot {
         private final int end;
         private final Inspector inspector;
         private int next;
-        private boolean goesOn = true;
+        private boolean continues = true;
 
         Merge(int first, int end, Inspector inspector) {
             this.next = first;
@@ -53,17 +53,17 @@ final class RewoundState implements StorageSnapshot {
         @Override
         public boolean visit(byte[] key, byte[] value) {
             showRows(key);
-            if (goesOn && next < end && Arrays.equals(keys[next], key)) {
+            if (continues && next < end && Arrays.equals(keys[next], key)) {
                 showNext();
-            } else if (goesOn) {
-                goesOn = inspector.visit(key, value);
+            } else if (continues) {
+                continues = inspector.visit(key, value);
             }
-            return goesOn;
+            return continues;
         }
 
         /** Visits the rows below a key, or all rows without a key. */
         void showRows(byte @Nullable [] below) {
-            while (goesOn && next < end && (below == null || Arrays.compareUnsigned(keys[next], below) < 0)) {
+            while (continues && next < end && (below == null || Arrays.compareUnsigned(keys[next], below) < 0)) {
                 showNext();
             }
         }
@@ -71,7 +71,7 @@ final class RewoundState implements StorageSnapshot {
         private void showNext() {
             int row = next++;
             if (values[row].length > 0) {
-                goesOn = inspector.visit(keys[row], values[row]);
+                continues = inspector.visit(keys[row], values[row]);
             }
         }
     }

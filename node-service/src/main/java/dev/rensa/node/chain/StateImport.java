@@ -50,7 +50,7 @@ public final class StateImport {
     private long preparedHeight;
 
     /** The turn of the best branch for which the rows were prepared. */
-    private long preparedTurn;
+    private long preparedBranch;
 
     /** The number of genesis allocations restored so far. */
     private int putBack;
@@ -236,8 +236,8 @@ public final class StateImport {
     public boolean prepare() {
         return guard.writing(() -> {
             HeaderRecord base = headers.require(requireTarget());
-            if (preparedTurn != bestBranch.turns()) {
-                preparedTurn = bestBranch.turns();
+            if (preparedBranch != bestBranch.switches()) {
+                preparedBranch = bestBranch.switches();
                 preparedHeight = 0;
             }
             StorageBatch batch = new StorageBatch();

@@ -105,7 +105,7 @@ final class StateRoots {
             waiting.state().close();
         }
         waiting = job;
-        goOn();
+        startNext();
     }
 
     /** Whether a block's root is stored and its state kept, or both are in progress. */
@@ -115,7 +115,7 @@ final class StateRoots {
         return underWay || newest.stream().anyMatch(state -> state.block().equals(block));
     }
 
-    private void goOn() {
+    private void startNext() {
         if (running != null || waiting == null) {
             return;
         }
@@ -139,7 +139,7 @@ final class StateRoots {
         roots = after;
         keep(new CheckpointState(job.block(), job.height(), after, job.state()));
         running = null;
-        goOn();
+        startNext();
         onComputed.run();
     }
 

@@ -52,7 +52,7 @@ final class BlockPipeline implements BlockIntake {
     interface ChangeFollower {
 
         /** One step of possibly many. */
-        void stepped(ChainChange change, Optional<NodeKey> from);
+        void onStep(ChainChange change, Optional<NodeKey> from);
 
         /** The head has finished moving. */
         void arrived();
@@ -80,7 +80,7 @@ final class BlockPipeline implements BlockIntake {
                         .map(unchecked -> prepare(chain.prepare(unchecked)))
                         .toList(),
                 group -> group.stream().flatMap(it -> it.unchecked.stream()).toList(),
-                (group, valid) -> judge(group, valid, from, whenDone));
+                (group, valid) -> validate(group, valid, from, whenDone));
     }
 
     /**
@@ -93,12 +93,12 @@ final class BlockPipeline implements BlockIntake {
         checks.check(
                 () -> List.of(prepare(chain.prepare(block))),
                 group -> group.getFirst().unchecked,
-                (group, valid) -> judge(group, valid, from, (hash, outcome) -> whenDone.accept(outcome)));
+                (group, valid) -> validate(group, valid, from, (hash, outcome) -> whenDone.accept(outcome)));
     }
 
     /** Runs off the writer thread. */
     private Prepared prepare(PreparedBlock block) {
-        if (!(block instanceof PreparedBlock.Sound(CheckedBlock checked))) {
+        if (!(block instanceof PreparedBlock.Valid(CheckedBlock checked))) {
             return new Prepared(block, List.of());
         }
         // A transaction's id covers its signature, so a transaction that is in the mempool needs no further check.
@@ -108,7 +108,7 @@ final class BlockPipeline implements BlockIntake {
         return new Prepared(block, unknown);
     }
 
-    private void judge(
+    private void validate(
             List<Prepared> group, boolean[] valid, NodeKey from, BiConsumer<BlockHash, BlockOutcome> whenDone) {
         int first = 0;
         for (Prepared prepared : group) {
@@ -118,17 +118,17 @@ final class BlockPipeline implements BlockIntake {
                 forged = valid[first + i] ? Optional.empty() : Optional.of(forged(checked.get(i)));
             }
             first += checked.size();
-            BlockOutcome outcome = judge(prepared.block, forged, from);
+            BlockOutcome outcome = validate(prepared.block, forged, from);
             whenDone.accept(prepared.block.hash(), outcome);
         }
     }
 
-    private BlockOutcome judge(PreparedBlock block, Optional<Rejection> forged, NodeKey from) {
+    private BlockOutcome validate(PreparedBlock block, Optional<Rejection> forged, NodeKey from) {
         return switch (block) {
             case PreparedBlock.Mismatched(BlockHash hash, Rejection rejection) ->
                 new BlockOutcome.Rejected(rejection, List.of());
             case PreparedBlock.Broken(BlockHash hash, Rejection rejection) -> invalidate(hash, rejection, from);
-            case PreparedBlock.Sound(CheckedBlock checked) ->
+            case PreparedBlock.Valid(CheckedBlock checked) ->
                 forged.isPresent()
                         ? invalidate(checked.block().hash(), forged.get(), from)
                         : followed(checked.block().hash(), chain.accept(checked), Optional.of(from));
@@ -171,9 +171,9 @@ final class BlockPipeline implements BlockIntake {
         if (chain.waitsForStateRoot() || waitingBlocks.isEmpty()) {
             return;
         }
-        Map<BlockHash, NodeKey> judged = new LinkedHashMap<>(waitingBlocks);
+        Map<BlockHash, NodeKey> validated = new LinkedHashMap<>(waitingBlocks);
         waitingBlocks.clear();
-        judged.forEach((block, giver) -> chain.rejectionOf(block)
+        validated.forEach((block, giver) -> chain.rejectionOf(block)
                 .filter(why -> why.reason().fault() == Fault.SENDER)
                 .ifPresent(why -> follower.foundInvalid(giver, why)));
     }
@@ -208,7 +208,7 @@ final class BlockPipeline implements BlockIntake {
     private void follow(List<ChainChange> changes, Optional<NodeKey> from) {
         List<ChainChange> steps = changes;
         while (!steps.isEmpty()) {
-            steps.forEach(step -> follower.stepped(step, from));
+            steps.forEach(step -> follower.onStep(step, from));
             steps = chain.advance();
         }
         if (!changes.isEmpty() && !chain.waitsForStateRoot()) {

@@ -41,14 +41,14 @@ final class ClockWatch {
     }
 
     /** Updates the report. Only the first peer of each location counts. */
-    void look(Collection<PeerLink> links) {
+    void update(Collection<PeerLink> links) {
         Set<String> heard = new HashSet<>();
         List<Long> offsets = links.stream()
                 .filter(link -> link.clockAheadMillis().isPresent() && heard.add(placeOf(link)))
                 .map(link -> -link.clockAheadMillis().orElse(0))
                 .toList();
         // R-H6 does not apply to quorum networks.
-        report = judge(offsets, chain.genesis().quorum().isPresent() ? 0 : chain.blockedMillis(clock.millis()));
+        report = evaluate(offsets, chain.genesis().quorum().isPresent() ? 0 : chain.blockedMillis(clock.millis()));
     }
 
     /**
@@ -65,7 +65,7 @@ final class ClockWatch {
      *
      * @param blockedMillis how long no block can follow the head
      */
-    static ClockReport judge(List<Long> offsets, long blockedMillis) {
+    static ClockReport evaluate(List<Long> offsets, long blockedMillis) {
         if (offsets.isEmpty()) {
             return new ClockReport(State.UNKNOWN, OptionalLong.empty(), 0, blockedMillis);
         }

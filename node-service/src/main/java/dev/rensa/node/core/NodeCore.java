@@ -301,7 +301,7 @@ public final class NodeCore implements PeerEvents {
     private BlockPipeline.ChangeFollower follower() {
         return new BlockPipeline.ChangeFollower() {
             @Override
-            public void stepped(ChainChange change, Optional<NodeKey> from) {
+            public void onStep(ChainChange change, Optional<NodeKey> from) {
                 mempool.chainChanged(change, clock.millis());
                 listener.chainChanged(change, from);
                 relay.chainChanged(change);
@@ -333,8 +333,8 @@ public final class NodeCore implements PeerEvents {
             }
 
             @Override
-            public boolean hadTheirTurn(long byMillis) {
-                return synchroniser.hadTheirTurn(byMillis);
+            public boolean haveHadTimeToRespond(long byMillis) {
+                return synchroniser.haveHadTimeToRespond(byMillis);
             }
 
             @Override
@@ -346,7 +346,7 @@ public final class NodeCore implements PeerEvents {
 
     private void tick() {
         timers.after(TICK_MILLIS, this::tick);
-        clockWatch.look(synchroniser.peers().stream().map(PeerTip::link).toList());
+        clockWatch.update(synchroniser.peers().stream().map(PeerTip::link).toList());
         tips.announceToAll();
         relay.tick();
         synchroniser.tick();

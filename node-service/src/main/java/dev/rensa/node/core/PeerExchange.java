@@ -96,7 +96,7 @@ final class PeerExchange {
         tell(link, SENT_TO_NEW);
         addressOf(link)
                 .ifPresent(address -> sample(SENT_AT_ONCE).forEach(other -> {
-                    if (AddressGroups.mayTell(
+                    if (AddressGroups.mayShare(
                             address, other.info().remoteAddress().host())) {
                         other.send(new Message.Peers(List.of(address)));
                     }
@@ -117,7 +117,7 @@ final class PeerExchange {
         String sender = from.info().remoteAddress().host();
         return addresses.stream()
                 .limit(neighbour.take(addresses.size(), clock.millis()))
-                .filter(address -> AddressGroups.mayTell(address, sender))
+                .filter(address -> AddressGroups.mayShare(address, sender))
                 .toList();
     }
 
@@ -138,7 +138,7 @@ final class PeerExchange {
         List<PeerAddress> others = sample(most + 1).stream()
                 .filter(other -> !other.key().equals(link.key()))
                 .flatMap(other -> addressOf(other).stream())
-                .filter(address -> AddressGroups.mayTell(
+                .filter(address -> AddressGroups.mayShare(
                         address, link.info().remoteAddress().host()))
                 .limit(most)
                 .toList();

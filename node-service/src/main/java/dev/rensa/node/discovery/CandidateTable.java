@@ -98,7 +98,7 @@ final class CandidateTable {
                     nextAttemptMillis);
         }
 
-        Entry atRest() {
+        Entry canSkip() {
             return new Entry(
                     source, lastSeenMillis, false, nodeKey, rejection, lastAttemptMillis, refusals, nextAttemptMillis);
         }
@@ -164,7 +164,7 @@ final class CandidateTable {
     }
 
     /** Whether the source can omit the address, because it is connected or in backoff. */
-    synchronized boolean isAtRest(PeerAddress address, String source, Connected connected, long nowMillis) {
+    synchronized boolean canSkip(PeerAddress address, String source, Connected connected, long nowMillis) {
         Entry entry = entries.get(address);
         return connected.byAddress().containsKey(address)
                 || (entry != null && !entry.isConfirmedBy(source) && !isDue(address, entry, connected, nowMillis));
@@ -208,7 +208,7 @@ final class CandidateTable {
 
     /** The dial has ended without an outcome. */
     synchronized void dialAbandoned(PeerAddress address) {
-        entries.computeIfPresent(address, (_, entry) -> entry.atRest());
+        entries.computeIfPresent(address, (_, entry) -> entry.canSkip());
     }
 
     synchronized void dialEnded(PeerAddress address, DialOutcome outcome, long nowMillis) {

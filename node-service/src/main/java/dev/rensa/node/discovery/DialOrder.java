@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 final class DialOrder {
 
     /** A candidate and whether only other nodes reported it. */
-    record Due(PeerAddress address, boolean hearsay) {}
+    record Due(PeerAddress address, boolean fromPeers) {}
 
     /** No host has such a name. */
     private static final String NAMES_FROM_PEERS = "(names)";
@@ -37,18 +37,18 @@ final class DialOrder {
         Map<String, Integer> linked = new HashMap<>();
         outbound.forEach(address -> linked.merge(groupOf(address, false), 1, Integer::sum));
         Deque<PeerAddress> own = spread(due, false, linked);
-        Deque<PeerAddress> hearsay = spread(due, true, linked);
+        Deque<PeerAddress> fromPeers = spread(due, true, linked);
         List<PeerAddress> order = new ArrayList<>(due.size());
-        while (!own.isEmpty() || !hearsay.isEmpty()) {
+        while (!own.isEmpty() || !fromPeers.isEmpty()) {
             takeFirst(own, order);
-            takeFirst(hearsay, order);
+            takeFirst(fromPeers, order);
         }
         return order;
     }
 
-    private static String groupOf(PeerAddress address, boolean hearsay) {
+    private static String groupOf(PeerAddress address, boolean fromPeers) {
         String group = AddressGroups.of(address.host());
-        return hearsay && group.equals(address.host()) ? NAMES_FROM_PEERS : group;
+        return fromPeers && group.equals(address.host()) ? NAMES_FROM_PEERS : group;
     }
 
     private static void takeFirst(Deque<PeerAddress> queue, List<PeerAddress> order) {
@@ -58,11 +58,11 @@ final class DialOrder {
         }
     }
 
-    private Deque<PeerAddress> spread(List<Due> due, boolean hearsay, Map<String, Integer> linked) {
+    private Deque<PeerAddress> spread(List<Due> due, boolean fromPeers, Map<String, Integer> linked) {
         Map<String, List<PeerAddress>> groups = new HashMap<>();
         for (Due each : due) {
-            if (each.hearsay() == hearsay) {
-                groups.computeIfAbsent(groupOf(each.address(), hearsay), _ -> new ArrayList<>())
+            if (each.fromPeers() == fromPeers) {
+                groups.computeIfAbsent(groupOf(each.address(), fromPeers), _ -> new ArrayList<>())
                         .add(each.address());
             }
         }

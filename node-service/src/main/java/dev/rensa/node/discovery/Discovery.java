@@ -48,7 +48,7 @@ public final class Discovery {
     static final long PROVED_MILLIS = 3_600_000;
 
     /** How long a run waits for its sources. Later results are dialled by the next run. */
-    static final long LOOKING_MILLIS = 3_000;
+    static final long SOURCE_TIMEOUT_MILLIS = 3_000;
 
     private static final Logger LOG = Logger.getLogger(Discovery.class);
 
@@ -70,7 +70,7 @@ public final class Discovery {
     private volatile CompletionStage<Void> earlierDials = CompletableFuture.completedFuture(null);
 
     /** The last search of each source. A running search is not started again. Accessed only at the start of a run. */
-    private final Map<CandidateSource, CompletableFuture<Void>> lookings = new HashMap<>();
+    private final Map<CandidateSource, CompletableFuture<Void>> searches = new HashMap<>();
 
     /** The transport's connections, and the means to open more. */
     public interface Network {
@@ -119,7 +119,7 @@ public final class Discovery {
     }
 
     /**
-     * Asks every source and dials what is due. It waits {@link #LOOKING_MILLIS} for a source and no longer: a dead name
+     * Asks every source and dials what is due. It waits {@link #SOURCE_TIMEOUT_MILLIS} for a source and no longer: a dead name
      * server, or a wide range that is probed, must not delay the addresses from other sources. A run that can
      * begin all its dials at once admits the next one, because the address of a deleted pod takes seconds to fail.
      *
@@ -133,18 +133,18 @@ public final class Discovery {
         Runnable admitNextRun = () -> running.compareAndSet(run, null);
         CompletableFuture<?>[] answers = sources.stream()
                 .map(source ->
-                        lookings.compute(source, (_, last) -> last == null || last.isDone() ? look(source) : last))
+                        searches.compute(source, (_, last) -> last == null || last.isDone() ? search(source) : last))
                 .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture<Void> looked = CompletableFuture.allOf(answers);
+        CompletableFuture<Void> searched = CompletableFuture.allOf(answers);
         CompletableFuture<Void> inTime =
-                looked.isDone() ? looked : looked.copy().completeOnTimeout(null, LOOKING_MILLIS, TimeUnit.MILLISECONDS);
+                searched.isDone() ? searched : searched.copy().completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         return inTime.thenCompose(_ -> dialDue(admitNextRun))
                 .handleAsync(
                         (_, failure) -> {
                             if (failure != null) {
                                 LOG.error("a discovery run failed; the next one runs as scheduled", failure);
                             }
-                            complete |= looked.isDone();
+                            complete |= searched.isDone();
                             table.endRun(connected(), clock.millis());
                             book.save();
                             admitNextRun.run();
@@ -171,12 +171,12 @@ public final class Discovery {
         return table.candidates(connected(), network.noPlace(), clock.millis());
     }
 
-    private CompletableFuture<Void> look(CandidateSource source) {
+    private CompletableFuture<Void> search(CandidateSource source) {
         Connected connected = connected();
-        Predicate<PeerAddress> atRest = address -> table.isAtRest(address, source.name(), connected, clock.millis());
+        Predicate<PeerAddress> canSkip = address -> table.canSkip(address, source.name(), connected, clock.millis());
         CompletionStage<List<PeerAddress>> answer;
         try {
-            answer = source.find(atRest);
+            answer = source.find(canSkip);
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedStage(e);
         }

@@ -35,7 +35,7 @@ public final class ExchangeSource implements CandidateSource {
 
     private final InstantSource clock;
     private final Predicate<PeerAddress> isSelf;
-    private final Map<PeerAddress, Told> told = new LinkedHashMap<>();
+    private final Map<PeerAddress, Report> reports = new LinkedHashMap<>();
 
     /** The addresses from each peer, oldest first. */
     private final Map<NodeKey, Set<PeerAddress>> bySender = new HashMap<>();
@@ -43,7 +43,7 @@ public final class ExchangeSource implements CandidateSource {
     /** The addresses from each network of peers, oldest first. */
     private final Map<String, Set<PeerAddress>> byGroup = new HashMap<>();
 
-    private record Told(NodeKey by, String group, long atMillis) {}
+    private record Report(NodeKey by, String group, long atMillis) {}
 
     /** Takes this node's own addresses, which are ignored. */
     public ExchangeSource(InstantSource clock, Predicate<PeerAddress> isSelf) {
@@ -56,16 +56,16 @@ public final class ExchangeSource implements CandidateSource {
         String group = AddressGroups.of(by.remoteAddress().host());
         long now = clock.millis();
         for (PeerAddress address : addresses) {
-            Told before = told.get(address);
+            Report before = reports.get(address);
             // The first sender keeps the slot, so a peer cannot take over addresses by repeating them.
-            Told after = before == null ? new Told(by.key(), group, now) : new Told(before.by(), before.group(), now);
+            Report after = before == null ? new Report(by.key(), group, now) : new Report(before.by(), before.group(), now);
             forget(address);
             if (before == null && senderOf(after).size() >= MAX_PER_SENDER) {
                 forget(senderOf(after).iterator().next());
             }
             remember(address, after);
         }
-        while (told.size() > MAX_ADDRESSES) {
+        while (reports.size() > MAX_ADDRESSES) {
             forget(fullest().iterator().next());
         }
     }
@@ -85,26 +85,26 @@ public final class ExchangeSource implements CandidateSource {
     private synchronized List<PeerAddress> remembered() {
         long now = clock.millis();
         List<PeerAddress> old = new ArrayList<>();
-        told.forEach((address, word) -> {
-            if (now - word.atMillis() > FORGET_MILLIS) {
+        reports.forEach((address, report) -> {
+            if (now - report.atMillis() > FORGET_MILLIS) {
                 old.add(address);
             }
         });
         old.forEach(this::forget);
-        return List.copyOf(told.keySet());
+        return List.copyOf(reports.keySet());
     }
 
-    private void remember(PeerAddress address, Told word) {
-        told.put(address, word);
-        bySender.computeIfAbsent(word.by(), _ -> new LinkedHashSet<>()).add(address);
-        byGroup.computeIfAbsent(word.group(), _ -> new LinkedHashSet<>()).add(address);
+    private void remember(PeerAddress address, Report report) {
+        reports.put(address, report);
+        bySender.computeIfAbsent(report.by(), _ -> new LinkedHashSet<>()).add(address);
+        byGroup.computeIfAbsent(report.group(), _ -> new LinkedHashSet<>()).add(address);
     }
 
     private void forget(PeerAddress address) {
-        Told word = told.remove(address);
-        if (word != null) {
-            removeFrom(bySender, word.by(), address);
-            removeFrom(byGroup, word.group(), address);
+        Report report = reports.remove(address);
+        if (report != null) {
+            removeFrom(bySender, report.by(), address);
+            removeFrom(byGroup, report.group(), address);
         }
     }
 
@@ -115,8 +115,8 @@ public final class ExchangeSource implements CandidateSource {
         });
     }
 
-    private Set<PeerAddress> senderOf(Told word) {
-        return bySender.getOrDefault(word.by(), Set.of());
+    private Set<PeerAddress> senderOf(Report report) {
+        return bySender.getOrDefault(report.by(), Set.of());
     }
 
     private Set<PeerAddress> fullest() {

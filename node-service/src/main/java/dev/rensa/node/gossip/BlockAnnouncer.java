@@ -30,19 +30,19 @@ public final class BlockAnnouncer {
     private final RandomGenerator random;
     private final Timers timers;
     private final BooleanSupplier underWay;
-    private final Map<NodeKey, Told> peers = new LinkedHashMap<>();
+    private final Map<NodeKey, PeerState> peers = new LinkedHashMap<>();
     private @Nullable CompactForm latest;
     private @Nullable Block lastJoined;
     private int joined;
     private boolean waiting;
 
     /** The last tips announced to and by a peer. */
-    private static final class Told {
+    private static final class PeerState {
         private final PeerLink link;
         private BlockHash tip = BlockHash.ZERO;
         private BlockHash theirs;
 
-        Told(PeerLink link) {
+        PeerState(PeerLink link) {
             this.link = link;
             this.theirs = link.info().tip();
         }
@@ -65,9 +65,9 @@ public final class BlockAnnouncer {
 
     /** Tells a new peer our tip: it may have moved since the handshake. */
     public void connected(PeerLink link) {
-        Told told = new Told(link);
-        peers.put(link.key(), told);
-        announceTip(told, chain.head());
+        PeerState state = new PeerState(link);
+        peers.put(link.key(), state);
+        announceTip(state, chain.head());
     }
 
     public void disconnected(NodeKey key) {
@@ -76,9 +76,9 @@ public final class BlockAnnouncer {
 
     /** A peer announced its tip, in whatever form. */
     public void told(NodeKey key, BlockHash tip) {
-        Told told = peers.get(key);
-        if (told != null) {
-            told.theirs = tip;
+        PeerState state = peers.get(key);
+        if (state != null) {
+            state.theirs = tip;
         }
     }
 
@@ -116,33 +116,33 @@ public final class BlockAnnouncer {
     /** Announces the tip to the peers whose last announcement was delayed or could not be sent. */
     public void announceToAll() {
         ChainHead head = chain.head();
-        for (Told told : peers.values()) {
-            announce(told, head);
+        for (PeerState state : peers.values()) {
+            announce(state, head);
         }
     }
 
-    private void announce(Told told, ChainHead head) {
+    private void announce(PeerState state, ChainHead head) {
         if (underWay.getAsBoolean()) {
             return;
         }
         CompactForm form = latest;
-        RelayPeer relaying = relay.relaying(told.link.key());
+        RelayPeer relaying = relay.relaying(state.link.key());
         if (form == null
                 || relaying == null
-                || head.hash().equals(told.tip)
-                || head.hash().equals(told.theirs)
+                || head.hash().equals(state.tip)
+                || head.hash().equals(state.theirs)
                 || !form.block().hash().equals(head.hash())) {
-            announceTip(told, head);
+            announceTip(state, head);
         } else if (form.sendTo(relaying)) {
-            told.tip = head.hash();
+            state.tip = head.hash();
         }
     }
 
-    private void announceTip(Told told, ChainHead head) {
+    private void announceTip(PeerState state, ChainHead head) {
         if (!underWay.getAsBoolean()
-                && !head.hash().equals(told.tip)
-                && told.link.send(new Message.AnnounceTip(head.header(), head.work()))) {
-            told.tip = head.hash();
+                && !head.hash().equals(state.tip)
+                && state.link.send(new Message.AnnounceTip(head.header(), head.work()))) {
+            state.tip = head.hash();
         }
     }
 }

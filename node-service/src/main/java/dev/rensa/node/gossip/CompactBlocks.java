@@ -68,7 +68,7 @@ public final class CompactBlocks {
     /** The peers that were tried for each block in progress. */
     private final Map<BlockHash, Map<NodeKey, Attempt>> attempts = new LinkedHashMap<>();
 
-    private final Set<BlockHash> judging = new HashSet<>();
+    private final Set<BlockHash> validating = new HashSet<>();
     private final Set<BlockHash> held = new HashSet<>();
     private final Set<BlockHash> givenUp = new LinkedHashSet<>();
 
@@ -140,7 +140,7 @@ public final class CompactBlocks {
 
     /** Whether a block is expected in compact form or being validated, so that its body need not be fetched. */
     public boolean isComing(BlockHash hash) {
-        return held.contains(hash) || judging.contains(hash) || attempts.containsKey(hash);
+        return held.contains(hash) || validating.contains(hash) || attempts.containsKey(hash);
     }
 
     /**
@@ -165,12 +165,12 @@ public final class CompactBlocks {
     /**
      * A compact block.
      *
-     * @param judgeHeader validates the header; meanwhile the body is not asked for
+     * @param checkHeader validates the header; meanwhile the body is not asked for
      */
-    public void received(PeerLink link, Message.CompactBlock compact, Runnable judgeHeader) {
+    public void received(PeerLink link, Message.CompactBlock compact, Runnable checkHeader) {
         BlockHash hash = compact.header().hash();
         boolean heldBefore = !held.add(hash);
-        judgeHeader.run();
+        checkHeader.run();
         Rebuild rebuild =
                 stateOf(hash) == BlockState.HEADER_ONLY && isParentHere(compact.header()) && hasPlace(hash, link)
                         ? begin(link, compact, hash)
@@ -210,7 +210,7 @@ public final class CompactBlocks {
             relay.visit(attempt.rebuild::offer);
         }
         if (attempt.rebuild.isComplete()) {
-            judge(attempt);
+            validate(attempt);
         } else {
             ask(attempt);
         }
@@ -241,7 +241,7 @@ public final class CompactBlocks {
         }
         if (attempt.rebuild.complete(answer.transactions())) {
             relay.arrivedWithBlock(link.key(), answer.transactions());
-            judge(attempt);
+            validate(attempt);
             return;
         }
         if (!answer.transactions().isEmpty()) {
@@ -256,7 +256,7 @@ public final class CompactBlocks {
 
     private boolean hasPlace(BlockHash hash, PeerLink link) {
         Map<NodeKey, Attempt> tried = attempts.getOrDefault(hash, Map.of());
-        return !judging.contains(hash)
+        return !validating.contains(hash)
                 && !givenUp.contains(hash)
                 && !tried.containsKey(link.key())
                 && !late.contains(link.key())
@@ -320,15 +320,15 @@ public final class CompactBlocks {
         fetchWhole.run();
     }
 
-    private void judge(Attempt attempt) {
+    private void validate(Attempt attempt) {
         BlockHash hash = attempt.rebuild.hash();
         attempts.remove(hash);
-        judging.add(hash);
-        intake.offer(attempt.rebuild.block(), attempt.link.key(), outcome -> judged(attempt, hash, outcome));
+        validating.add(hash);
+        intake.offer(attempt.rebuild.block(), attempt.link.key(), outcome -> onOutcome(attempt, hash, outcome));
     }
 
-    private void judged(Attempt attempt, BlockHash hash, BlockOutcome outcome) {
-        judging.remove(hash);
+    private void onOutcome(Attempt attempt, BlockHash hash, BlockOutcome outcome) {
+        validating.remove(hash);
         if (outcome instanceof BlockOutcome.Rejected(Rejection rejection, var changes)
                 && rejection.reason() == RejectionReason.WRONG_TRANSACTIONS_ROOT) {
             giveUp(hash);

@@ -32,7 +32,7 @@ final class CompactForm {
         for (int place = 0; place < shortIds.length; place++) {
             Transaction transaction = block.transactions().get(place);
             shortIds[place] = key.shortId(transaction.id());
-            if (relay.isYoung(transaction.id().prefix())) {
+            if (relay.isRecent(transaction.id().prefix())) {
                 young.add(place);
             }
         }

@@ -31,14 +31,14 @@ final class ReceivedTransactions {
     private final TransactionIntake intake;
     private final InstantSource clock;
     private final WantedTransactions requests;
-    private final Judge judge;
+    private final Listener listener;
     private final DeferredTransactions deferred = new DeferredTransactions();
     private final RecentIds mined;
     private final RecentIds refused;
     private final ShortIdMap<Transaction> checking;
 
     /** Receives validation results. */
-    interface Judge {
+    interface Listener {
 
         void taken(Transaction transaction);
 
@@ -49,11 +49,11 @@ final class ReceivedTransactions {
     }
 
     ReceivedTransactions(
-            TransactionIntake intake, InstantSource clock, WantedTransactions requests, Judge judge, long secret) {
+            TransactionIntake intake, InstantSource clock, WantedTransactions requests, Listener listener, long secret) {
         this.intake = intake;
         this.clock = clock;
         this.requests = requests;
-        this.judge = judge;
+        this.listener = listener;
         this.mined = new RecentIds(MAX_SETTLED, secret);
         this.refused = new RecentIds(MAX_REFUSED, secret);
         this.checking = new ShortIdMap<>(secret);
@@ -90,7 +90,7 @@ final class ReceivedTransactions {
             }
         }
         requests.checking(from, offered.size());
-        judge(from, offered);
+        submit(from, offered);
     }
 
     /** Retries deferred transactions, which a new block may have made valid. */
@@ -105,28 +105,28 @@ final class ReceivedTransactions {
         }
         byPeer.forEach((from, offered) -> {
             requests.checking(from, offered.size());
-            judge(from, offered);
+            submit(from, offered);
         });
     }
 
-    private void judge(NodeKey from, List<Deferred> offered) {
+    private void submit(NodeKey from, List<Deferred> offered) {
         if (offered.isEmpty()) {
             return;
         }
         intake.offerAside(offered.stream().map(Deferred::transaction).toList(), admissions -> {
             requests.checking(from, -offered.size());
             for (int i = 0; i < admissions.size(); i++) {
-                judged(offered.get(i), admissions.get(i));
+                onAdmission(offered.get(i), admissions.get(i));
             }
-            judge.checked(from);
+            listener.checked(from);
         });
     }
 
-    private void judged(Deferred offered, Admission admission) {
+    private void onAdmission(Deferred offered, Admission admission) {
         Transaction transaction = offered.transaction();
         checking.remove(transaction.id().prefix());
         switch (admission) {
-            case Admission.Pending _, Admission.Queued _ -> judge.taken(transaction);
+            case Admission.Pending _, Admission.Queued _ -> listener.taken(transaction);
             case Admission.Known _ -> {}
             case Admission.Refused(Rejection rejection) -> refused(offered, rejection);
         }
@@ -141,7 +141,7 @@ final class ReceivedTransactions {
             refused.add(offered.transaction().id().prefix());
         }
         if (isPeersFault(rejection)) {
-            judge.blame(offered.from(), rejection);
+            listener.blame(offered.from(), rejection);
         }
     }
 

@@ -39,7 +39,7 @@ final class RelayLinks {
             }
             pick(others).choose(true);
         }
-        peers.forEach(RelayPeer::sayWhetherChosen);
+        peers.forEach(RelayPeer::announceWhetherChosen);
     }
 
     /** To be called every few seconds. */

@@ -59,7 +59,7 @@ final class RelayPeer {
     private boolean near;
     private boolean chosen;
     private boolean wanted;
-    private boolean saidChosen;
+    private boolean announcedChosen;
 
     RelayPeer(PeerLink link, long secret) {
         this.link = link;
@@ -100,9 +100,9 @@ final class RelayPeer {
     }
 
     /** Lets the peer know whether it was chosen, if it does not yet. */
-    void sayWhetherChosen() {
-        if (chosen != saidChosen && link.send(new Message.WantRelay(chosen))) {
-            saidChosen = chosen;
+    void announceWhetherChosen() {
+        if (chosen != announcedChosen && link.send(new Message.WantRelay(chosen))) {
+            announcedChosen = chosen;
         }
     }
 

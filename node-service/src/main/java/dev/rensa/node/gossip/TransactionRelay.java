@@ -60,7 +60,7 @@ public final class TransactionRelay {
     private final WantedTransactions requests;
     private final ReceivedTransactions received;
     private final Offers offers;
-    private final YoungTransactions young;
+    private final RecentTransactions young;
 
     private boolean flushing;
     private boolean sweeping;
@@ -81,9 +81,9 @@ public final class TransactionRelay {
         this.listener = listener;
         this.links = new RelayLinks(peers.values(), random);
         this.requests = new WantedTransactions(secret);
-        this.received = new ReceivedTransactions(intake, clock, requests, judge(), secret);
+        this.received = new ReceivedTransactions(intake, clock, requests, admissionListener(), secret);
         this.offers = new Offers(mempool, secret);
-        this.young = new YoungTransactions(secret);
+        this.young = new RecentTransactions(secret);
     }
 
     public void connected(PeerLink link) {
@@ -233,7 +233,7 @@ public final class TransactionRelay {
     }
 
     /** Whether the transaction is so new that peers may not have it. */
-    boolean isYoung(long id) {
+    boolean isRecent(long id) {
         return young.contains(id, clock.millis());
     }
 
@@ -266,8 +266,8 @@ public final class TransactionRelay {
         received.tryAgain();
     }
 
-    private ReceivedTransactions.Judge judge() {
-        return new ReceivedTransactions.Judge() {
+    private ReceivedTransactions.Listener admissionListener() {
+        return new ReceivedTransactions.Listener() {
             @Override
             public void taken(Transaction transaction) {
                 announceToAll(transaction);
@@ -285,10 +285,10 @@ public final class TransactionRelay {
         };
     }
 
-    private void withPeer(NodeKey key, Consumer<PeerLink> deed) {
+    private void withPeer(NodeKey key, Consumer<PeerLink> action) {
         RelayPeer peer = peers.get(key);
         if (peer != null) {
-            deed.accept(peer.link());
+            action.accept(peer.link());
         }
     }
 

@@ -83,7 +83,7 @@ final class FaultyLink extends ForwardingLink {
     public synchronized boolean send(Message message) {
         RandomGenerator draws = random;
         if (draws != null && draws.nextInt(PERCENT) < fault.lossPercent()) {
-            return message.mayVanish();
+            return message.mayBeLost();
         }
         if (held.isEmpty() && (draws == null || !fault.delays())) {
             return link.send(message);

@@ -72,7 +72,7 @@ public final class Lab implements PeerEvents {
     }
 
     /** The reason why a link to that node is forbidden; empty if it is allowed. From any thread. */
-    public Optional<Rejection> judge(NodeKey key) {
+    public Optional<Rejection> check(NodeKey key) {
         StandingFault standing = faults.get(key);
         return standing != null && standing.fault().cut() ? Optional.of(CUT) : Optional.empty();
     }
@@ -130,12 +130,12 @@ public final class Lab implements PeerEvents {
     }
 
     private boolean isCut(NodeKey key) {
-        return judge(key).isPresent();
+        return check(key).isPresent();
     }
 
     private void apply(FaultyLink link) {
         link.applyFault(faultOf(link.key()));
-        judge(link.key()).ifPresent(link::disconnect);
+        check(link.key()).ifPresent(link::disconnect);
     }
 
     private LinkFault faultOf(NodeKey key) {
@@ -150,7 +150,7 @@ public final class Lab implements PeerEvents {
         links.put(link, faulty);
         node.connected(faulty);
         // It may have been admitted just before the fault was set.
-        judge(link.key()).ifPresent(faulty::disconnect);
+        check(link.key()).ifPresent(faulty::disconnect);
     }
 
     @Override

@@ -293,7 +293,7 @@ public final class Mempool {
         PooledTransaction replaced = queue.put(entry);
         if (replaced != null) {
             index.remove(replaced);
-            tellReplaced(replaced.transaction(), transaction);
+            reportReplaced(replaced.transaction(), transaction);
         }
         index.add(entry);
         settle(queue);
@@ -305,7 +305,7 @@ public final class Mempool {
         return pending ? new Admission.Pending() : new Admission.Queued(queue.pendingEnd());
     }
 
-    private void tellReplaced(Transaction replaced, Transaction by) {
+    private void reportReplaced(Transaction replaced, Transaction by) {
         fates.add(
                 replaced.id(),
                 new Fate(
@@ -326,10 +326,10 @@ public final class Mempool {
         index.remove(entry);
         settle(queue);
         promoted.remove(entry);
-        tellGone(entry.transaction(), new Rejection(reason, detail));
+        reportRemoved(entry.transaction(), new Rejection(reason, detail));
     }
 
-    private void tellGone(Transaction transaction, Rejection cause) {
+    private void reportRemoved(Transaction transaction, Rejection cause) {
         fates.add(transaction.id(), new Fate(cause, true, nowMillis, Optional.empty()));
         listener.evicted(transaction, cause.reason());
     }
@@ -339,7 +339,7 @@ public final class Mempool {
             index.remove(obsolete);
             Transaction transaction = obsolete.transaction();
             if (!change.connects(transaction.id()) && !planner.isMined(transaction)) {
-                tellGone(
+                reportRemoved(
                         transaction,
                         new Rejection(
                                 RejectionReason.NONCE_TOO_LOW,
@@ -355,7 +355,7 @@ public final class Mempool {
             return;
         }
         switch (planner.plan(transaction, queueOf(transaction.sender()))) {
-            case AdmissionPlan.Refuse(Rejection rejection) -> tellGone(transaction, rejection);
+            case AdmissionPlan.Refuse(Rejection rejection) -> reportRemoved(transaction, rejection);
             case AdmissionPlan.Take take -> listener.returned(transaction, take(transaction, take));
         }
     }

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class Selection {
 
     /** The block counts as full after this many consecutive transactions did not fit. */
-    private static final int MAX_MISFITS = 100;
+    private static final int MAX_TOO_LARGE = 100;
 
     private final StateOverlay state;
     private final List<Transaction> chosen = new ArrayList<>();
-    private final PriorityQueue<PooledTransaction> latecomers = new PriorityQueue<>();
+    private final PriorityQueue<PooledTransaction> unblocked = new PriorityQueue<>();
     private @Nullable PooledTransaction walkedTo;
     private int roomBytes;
-    private int misfits;
+    private int tooLarge;
 
     Selection(StateReader head, int maxBytes) {
         this.state = new StateOverlay(head);
@@ -38,9 +38,9 @@ final class Selection {
 
     List<Transaction> choose(Iterable<PooledTransaction> byFee) {
         Iterator<PooledTransaction> walk = byFee.iterator();
-        while (misfits < MAX_MISFITS && roomBytes >= Transaction.MIN_BYTES) {
-            if (!latecomers.isEmpty()) {
-                take(latecomers.remove());
+        while (tooLarge < MAX_TOO_LARGE && roomBytes >= Transaction.MIN_BYTES) {
+            if (!unblocked.isEmpty()) {
+                take(unblocked.remove());
             } else if (walk.hasNext()) {
                 PooledTransaction entry = walk.next();
                 walkedTo = entry;
@@ -62,20 +62,20 @@ final class Selection {
     /** Selects a sender's next transaction. If it does not fit or fails, no later one of that sender is selected. */
     private void take(PooledTransaction entry) {
         if (entry.transaction().size() > roomBytes) {
-            misfits++;
+            tooLarge++;
             return;
         }
         if (StateTransition.apply(entry.transaction(), state) instanceof ExecutionResult.Rejected) {
             return;
         }
-        misfits = 0;
+        tooLarge = 0;
         chosen.add(entry.transaction());
         roomBytes -= entry.transaction().size();
         SenderQueue queue = entry.queue();
         long next = entry.nonce() + 1;
         PooledTransaction successor = next < queue.pendingEnd() ? queue.get(next) : null;
         if (successor != null && walkedTo != null && successor.compareTo(walkedTo) < 0) {
-            latecomers.add(successor);
+            unblocked.add(successor);
         }
     }
 }

@@ -66,7 +66,7 @@ public final class AddressGroups {
      *
      * @param host the host of the peer that sends or receives the address
      */
-    public static boolean mayTell(PeerAddress address, String host) {
+    public static boolean mayShare(PeerAddress address, String host) {
         InetAddress literal;
         try {
             literal = InetAddress.ofLiteral(address.host());

@@ -60,10 +60,10 @@ record ConnectionScope(
                 purpose != ConnectionPurpose.ACCEPTED,
                 own,
                 binding,
-                hello -> judge(hello, purpose, remote),
+                hello -> check(hello, purpose, remote),
                 key -> purpose == ConnectionPurpose.FEELER
                         ? Optional.of(LinkTable.enough())
-                        : links.judgeProven(key, link));
+                        : links.checkProven(key, link));
     }
 
     PeerInfo infoOf(Hello hello, boolean dialed, PeerAddress remote) {
@@ -86,7 +86,7 @@ record ConnectionScope(
      * P-7 and P-8 of docs/protocol-peers.md: the peer must have the same network and group, must not be this node, and
      * must be on the allow-list if one is set.
      */
-    private Optional<Rejection> judge(Hello hello, ConnectionPurpose purpose, PeerAddress remote) {
+    private Optional<Rejection> check(Hello hello, ConnectionPurpose purpose, PeerAddress remote) {
         boolean isGuest =
                 purpose == ConnectionPurpose.ACCEPTED && config.ungrouped().equals(Optional.of(hello.network()));
         if (!isGuest && !hello.network().equals(config.network())) {

@@ -1,8 +1,8 @@
 package dev.rensa.node.peer;
 
-import static dev.rensa.node.peer.BodyLimit.bytes;
-import static dev.rensa.node.peer.BodyLimit.list;
-import static dev.rensa.node.peer.BodyLimit.listBytes;
+import static dev.rensa.node.peer.MessageSizeLimit.bytes;
+import static dev.rensa.node.peer.MessageSizeLimit.list;
+import static dev.rensa.node.peer.MessageSizeLimit.listBytes;
 import static dev.rensa.node.peer.Exchange.NOTICE;
 import static dev.rensa.node.peer.Exchange.answerTo;
 import static dev.rensa.node.peer.Exchange.notice;
@@ -71,7 +71,7 @@ enum FrameType {
     BODIES(
             52,
             ChainMessages.BODIES,
-            new BodyLimit(
+            new MessageSizeLimit(
                     MAX_FRAME_BYTES - FrameType.TYPE_BYTES,
                     maxBlockBytes -> BODIES_FILL_BYTES + maxBlockBytes + 1_024 - FrameType.TYPE_BYTES),
             answerTo(GET_BODIES)),
@@ -89,7 +89,7 @@ enum FrameType {
     BLOCK_TRANSACTIONS(
             55,
             CompactBlockMessages.ANSWER,
-            new BodyLimit(
+            new MessageSizeLimit(
                     Bytes32.LENGTH + Integer.BYTES + Block.MAX_TRANSACTION_BYTES,
                     maxBlockBytes -> Bytes32.LENGTH + Integer.BYTES + maxBlockBytes),
             answerTo(GET_BLOCK_TRANSACTIONS)),
@@ -129,7 +129,7 @@ enum FrameType {
 
     private final int number;
     private final @Nullable BodyCodec<?> codec;
-    private final BodyLimit limit;
+    private final MessageSizeLimit limit;
     private final Exchange exchange;
 
     /** A part of the handshake, which {@link Handshake} reads. */
@@ -137,7 +137,7 @@ enum FrameType {
         this(number, null, bytes(maximumBodyBytes), NOTICE);
     }
 
-    FrameType(int number, @Nullable BodyCodec<?> codec, BodyLimit limit, Exchange exchange) {
+    FrameType(int number, @Nullable BodyCodec<?> codec, MessageSizeLimit limit, Exchange exchange) {
         this.number = number;
         this.codec = codec;
         this.limit = limit;
@@ -250,8 +250,8 @@ enum FrameType {
     }
 
     /** A fixed size plus a size for each transaction that a block may have. */
-    private static BodyLimit ofTransactions(int bytes, int bytesPerTransaction) {
-        return new BodyLimit(
+    private static MessageSizeLimit ofTransactions(int bytes, int bytesPerTransaction) {
+        return new MessageSizeLimit(
                 bytes + Block.MAX_TRANSACTIONS * bytesPerTransaction,
                 maxBlockBytes -> bytes + maxBlockBytes / Transaction.MIN_BYTES * bytesPerTransaction);
     }

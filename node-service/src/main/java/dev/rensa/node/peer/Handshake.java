@@ -59,8 +59,8 @@ final class Handshake {
     private final boolean dialed;
     private final Hello own;
     private final byte[] binding;
-    private final Function<Hello, Optional<Rejection>> judgeHello;
-    private final Function<NodeKey, Optional<Rejection>> judgeProven;
+    private final Function<Hello, Optional<Rejection>> checkHello;
+    private final Function<NodeKey, Optional<Rejection>> checkProven;
 
     private Awaits awaits = Awaits.HELLO;
     private byte[] ownHello;
@@ -73,23 +73,23 @@ final class Handshake {
      *
      * @param dialed whether this side made the connection
      * @param binding what is unique to the TLS session, the same on both sides; empty without TLS
-     * @param judgeHello rejects a hello from another network, from this node or with a key that is not allowed
-     * @param judgeProven may reject a node whose key is proved; called by the dialer before it proves its own
+     * @param checkHello rejects a hello from another network, from this node or with a key that is not allowed
+     * @param checkProven may reject a node whose key is proved; called by the dialer before it proves its own
      */
     Handshake(
             NodeIdentity identity,
             boolean dialed,
             Hello own,
             byte[] binding,
-            Function<Hello, Optional<Rejection>> judgeHello,
-            Function<NodeKey, Optional<Rejection>> judgeProven) {
+            Function<Hello, Optional<Rejection>> checkHello,
+            Function<NodeKey, Optional<Rejection>> checkProven) {
         this.identity = identity;
         this.dialed = dialed;
         this.own = own;
         this.ownHello = own.toBytes();
         this.binding = binding.clone();
-        this.judgeHello = judgeHello;
-        this.judgeProven = judgeProven;
+        this.checkHello = checkHello;
+        this.checkProven = checkProven;
     }
 
     /** The dialer's first payload. */
@@ -144,7 +144,7 @@ final class Handshake {
         theirHello = body;
         their = hello;
         awaits = Awaits.PROOF;
-        Optional<Rejection> refusal = judgeHello.apply(hello);
+        Optional<Rejection> refusal = checkHello.apply(hello);
         if (dialed) {
             return refusal.map(Step::refuse).orElseGet(Step::reply);
         }
@@ -170,7 +170,7 @@ final class Handshake {
             return Step.completed();
         }
         awaits = Awaits.WELCOME;
-        return judgeProven.apply(key).map(Step::refuse).orElseGet(() -> Step.reply(ownProof()));
+        return checkProven.apply(key).map(Step::refuse).orElseGet(() -> Step.reply(ownProof()));
     }
 
     private Hello requireTheir() {

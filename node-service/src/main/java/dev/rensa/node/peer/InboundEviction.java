@@ -32,7 +32,7 @@ final class InboundEviction {
     private InboundEviction() {}
 
     /** The peer to disconnect for a newcomer of the given group; empty: the newcomer is refused. */
-    static <T> Optional<T> givesWay(List<Place<T>> taken, String newcomer) {
+    static <T> Optional<T> chooseVictim(List<Place<T>> taken, String newcomer) {
         Map<String, Long> sizes = taken.stream().collect(Collectors.groupingBy(Place::group, Collectors.counting()));
         long own = sizes.getOrDefault(newcomer, 0L);
         Set<Place<T>> kept = protectedAmong(taken);

@@ -84,7 +84,7 @@ final class LinkTable {
     }
 
     /** The reason not to dial now, if any. */
-    Optional<Rejection> judgeDialing() {
+    Optional<Rejection> checkDialing() {
         List<PeerConnection> open = open();
         long outbound = open.stream().filter(link -> link.info().outbound()).count();
         if (outbound >= limits.maxOutbound()) {
@@ -99,7 +99,7 @@ final class LinkTable {
      * The dialer's check before it proves its own key. It spares the listener a connection that would fail anyway. If
      * several addresses of one node are dialled at once, the first to get here holds the key until {@link #endDial}.
      */
-    synchronized Optional<Rejection> judgeProven(NodeKey key, PeerConnection link) {
+    synchronized Optional<Rejection> checkProven(NodeKey key, PeerConnection link) {
         if (bans.isBanned(key)) {
             return Optional.of(banned());
         }
@@ -182,7 +182,7 @@ final class LinkTable {
             return Optional.empty();
         }
         Optional<PeerConnection> victim =
-                InboundEviction.givesWay(inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
+                InboundEviction.chooseVictim(inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
         victim.ifPresent(other -> {
             links.remove(other.key(), other);
             dismiss(other, tooMany());
@@ -199,7 +199,7 @@ final class LinkTable {
     }
 
     private void dismiss(PeerConnection link, Rejection rejection) {
-        tellDisconnected(link, rejection);
+        reportDisconnected(link, rejection);
         link.disconnect(rejection);
     }
 
@@ -218,7 +218,7 @@ final class LinkTable {
     /** Forgets a link whose connection has ended. */
     synchronized void remove(PeerConnection link, Rejection rejection) {
         if (links.remove(link.key(), link)) {
-            tellDisconnected(link, rejection);
+            reportDisconnected(link, rejection);
         }
     }
 
@@ -227,7 +227,7 @@ final class LinkTable {
         closed = true;
     }
 
-    private void tellDisconnected(PeerConnection link, Rejection rejection) {
+    private void reportDisconnected(PeerConnection link, Rejection rejection) {
         tell(() -> {
             link.endDelivery();
             events.disconnected(link, rejection);

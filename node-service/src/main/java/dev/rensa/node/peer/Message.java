@@ -20,7 +20,7 @@ public sealed interface Message {
      * Whether the sender recovers if the message is lost. It does if it repeats the request after a while. If answers
      * must come in the order of the requests, it would take the next answer for the missing one.
      */
-    default boolean mayVanish() {
+    default boolean mayBeLost() {
         FrameType type = FrameType.of(this);
         return type.isRequest() && !type.isRequestInOrder();
     }

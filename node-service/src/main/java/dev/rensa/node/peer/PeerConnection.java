@@ -42,7 +42,7 @@ final class PeerConnection implements PeerLink {
     private final WorkGate gate;
     private final SerialQueue decoding;
     private final Heartbeat heartbeat;
-    private final Pace pace;
+    private final ReadPace pace;
     private final CompletableFuture<DialOutcome> decided = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -79,7 +79,7 @@ final class PeerConnection implements PeerLink {
                 // An event loop must not wait for the writer.
                 task -> scope.vertx().setTimer(WorkGate.RETRY_MILLIS, _ -> decoding.execute(task)));
         this.heartbeat = new Heartbeat(limits, scope.clock());
-        this.pace = new Pace((long) (limits.silenceMillis() * NANOS_PER_MILLI / CROWDED_PART), System.nanoTime());
+        this.pace = new ReadPace((long) (limits.silenceMillis() * NANOS_PER_MILLI / CROWDED_PART), System.nanoTime());
         this.handshake = scope.handshake(this, purpose, remoteAddress, binding);
     }
 

@@ -206,7 +206,7 @@ public final class PeerTransport implements AutoCloseable {
 
     /** The reason not to dial now, if all outbound slots are in use. */
     public Optional<Rejection> noPlace() {
-        return links.judgeDialing();
+        return links.checkDialing();
     }
 
     /**
@@ -214,7 +214,7 @@ public final class PeerTransport implements AutoCloseable {
      * one of which is for the name lookup. A failure is returned as a value, not thrown.
      */
     public CompletionStage<DialOutcome> dial(PeerAddress address) {
-        Optional<Rejection> refusal = links.judgeDialing();
+        Optional<Rejection> refusal = links.checkDialing();
         return refusal.isPresent()
                 ? CompletableFuture.completedFuture(refused(refusal.get()))
                 : dial(address, ConnectionPurpose.DIALED);

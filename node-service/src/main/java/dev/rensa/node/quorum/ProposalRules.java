@@ -73,7 +73,7 @@ final class ProposalRules {
     void judge(Block block, Consumer<Optional<Rejection>> whenDone) {
         checks.check(
                 () -> chain.prepare(block),
-                prepared -> prepared instanceof PreparedBlock.Sound(CheckedBlock checked)
+                prepared -> prepared instanceof PreparedBlock.Valid(CheckedBlock checked)
                         ? checked.block().transactions().stream()
                                 .filter(transaction -> !mempool.contains(transaction.id()))
                                 .toList()
@@ -95,7 +95,7 @@ final class ProposalRules {
                 switch (prepared) {
                     case PreparedBlock.Mismatched mismatched -> Optional.of(mismatched.rejection());
                     case PreparedBlock.Broken broken -> Optional.of(broken.rejection());
-                    case PreparedBlock.Sound(CheckedBlock checked) -> judge(checked, isSigned);
+                    case PreparedBlock.Valid(CheckedBlock checked) -> judge(checked, isSigned);
                 });
     }
 

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 final class ClaimedTipTimeout {
 
     /** How long unproven claims are waited for. Peers that connect later are not waited for. */
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long TIMEOUT_MILLIS = 60_000;
 
     /**
      * The number of new headers on the best branch that restarts the timeout. Far fewer are mined during one timeout.
@@ -45,7 +45,7 @@ final class ClaimedTipTimeout {
             sinceMillis = now;
             sinceHeight = height;
         }
-        long lastMillis = sinceMillis + PATIENCE_MILLIS;
-        return now > lastMillis && tips.hadTheirTurn(lastMillis);
+        long lastMillis = sinceMillis + TIMEOUT_MILLIS;
+        return now > lastMillis && tips.haveHadTimeToRespond(lastMillis);
     }
 }

@@ -16,7 +16,7 @@ final class PeerGracePeriod {
      * The wait while all peers are inbound. It is three times the source timeout of a search, and applies only once per
      * node.
      */
-    static final long LONE_MILLIS = 10_000;
+    static final long INBOUND_ONLY_MILLIS = 10_000;
 
     private final InstantSource clock;
     private long metMillis = Long.MAX_VALUE;
@@ -44,7 +44,7 @@ final class PeerGracePeriod {
     /** Whether other peers have had time to show a better chain than the first peers. */
     boolean isComplete() {
         return dialledMillis == Long.MAX_VALUE
-                ? clock.millis() - metMillis > LONE_MILLIS
+                ? clock.millis() - metMillis > INBOUND_ONLY_MILLIS
                 : clock.millis() - dialledMillis > OTHERS_MILLIS;
     }
 }

@@ -11,7 +11,7 @@ public interface PeerTips {
     boolean areKnown();
 
     /** Whether all peers that connected by the given time and claim a better header have had time to show it. */
-    boolean hadTheirTurn(long byMillis);
+    boolean haveHadTimeToRespond(long byMillis);
 
     /** A peer's tip, if its header is stored. */
     Optional<BlockHash> proven(NodeKey peer);

@@ -32,13 +32,13 @@ public final class SnapshotJoin {
     static final long CHOOSING_MILLIS = 10_000;
 
     /** If no peer has a suitable state within this time, every block is applied instead. */
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long NO_STATE_TIMEOUT_MILLIS = 60_000;
 
     /**
      * An import is undone if its peers deliver nothing for this long. That happens when all nodes with the state were
      * restarted. The next state may take two checkpoint intervals, or never come if no node mines.
      */
-    static final long STRANDED_MILLIS = 300_000;
+    static final long IMPORT_STALL_MILLIS = 300_000;
 
     private final Chain chain;
     private final StateImport imports;
@@ -139,7 +139,7 @@ public final class SnapshotJoin {
             progressMillis = clock.millis();
         }
         boolean asking = progress.state() == State.ROOTS || progress.state() == State.CHUNKS;
-        if (asking && imports.isUnderWay() && clock.millis() - progressMillis > STRANDED_MILLIS) {
+        if (asking && imports.isUnderWay() && clock.millis() - progressMillis > IMPORT_STALL_MILLIS) {
             enter(State.RETURNING);
             goBack();
         }
@@ -171,7 +171,7 @@ public final class SnapshotJoin {
 
     private void askForRoots() {
         moveOn();
-        if (!imports.isUnderWay() && clock.millis() - beganMillis > PATIENCE_MILLIS) {
+        if (!imports.isUnderWay() && clock.millis() - beganMillis > NO_STATE_TIMEOUT_MILLIS) {
             giveUp();
             return;
         }

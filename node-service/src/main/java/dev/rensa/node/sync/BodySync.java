@@ -35,7 +35,7 @@ final class BodySync {
     static final long TIMEOUT_MILLIS = 2_000;
 
     /** The minimum expected speed of a peer in bytes per millisecond: about 8 Mbit/s. */
-    static final long PATIENT_BYTES_PER_MILLI = 1_000;
+    static final long MIN_BYTES_PER_MILLI = 1_000;
 
     /** After this time, the lowest missing body is also requested from an idle peer. */
     static final long OVERTAKE_MILLIS = 500;
@@ -44,7 +44,7 @@ final class BodySync {
     static final long MAX_CHECKING_BYTES = 16L << 20;
 
     /** Estimated bytes of bodies that are requested and not yet received. */
-    static final long MAX_FLYING_BYTES = 32L << 20;
+    static final long MAX_IN_FLIGHT_BYTES = 32L << 20;
 
     /** Small bodies are checked together up to this many bytes, which is about ten milliseconds of work. */
     static final int GROUP_BYTES = 64 << 10;
@@ -65,18 +65,18 @@ final class BodySync {
     private final Collection<SyncPeer> peers;
 
     /** Bodies that were asked for, with the request that we wait for. */
-    private final Map<BlockHash, BodyRequest> flying = new HashMap<>();
+    private final Map<BlockHash, BodyRequest> inFlight = new HashMap<>();
 
     /** Bodies that are being checked, with their sizes. */
     private final Map<BlockHash, Integer> checking = new HashMap<>();
 
-    private long flyingBytes;
+    private long inFlightBytes;
     private long checkingBytes;
 
     /** The typical size of recent bodies. */
     private long usualBytes = MIN_USUAL_BYTES;
 
-    private boolean lookingAgain;
+    private boolean recheckScheduled;
 
     BodySync(
             Chain chain,
@@ -109,7 +109,7 @@ final class BodySync {
 
     /** Sends requests to every peer with free capacity. */
     void ask() {
-        if (checkingBytes >= MAX_CHECKING_BYTES || flyingBytes >= MAX_FLYING_BYTES) {
+        if (checkingBytes >= MAX_CHECKING_BYTES || inFlightBytes >= MAX_IN_FLIGHT_BYTES) {
             return;
         }
         List<SyncPeer> free = new ArrayList<>(peers.stream()
@@ -120,9 +120,9 @@ final class BodySync {
         }
         // The fastest first: they take the lowest bodies, which all others wait for.
         free.sort(Comparator.comparingLong(SyncPeer::bytesPerSecond).reversed());
-        window.refresh(peers, this::isObtainable, hash -> flying.containsKey(hash) || checking.containsKey(hash));
+        window.refresh(peers, this::isObtainable, hash -> inFlight.containsKey(hash) || checking.containsKey(hash));
         for (SyncPeer peer : free) {
-            while (peer.isFree() && flyingBytes < MAX_FLYING_BYTES && askPeer(peer)) {
+            while (peer.isFree() && inFlightBytes < MAX_IN_FLIGHT_BYTES && askPeer(peer)) {
                 // A second request keeps the peer busy while the first answer is on its way.
             }
         }
@@ -161,7 +161,7 @@ final class BodySync {
 
     /** Whether any peer is believed to have the body, even one that is busy now. */
     private boolean isObtainable(BlockEntry entry) {
-        return flying.containsKey(entry.hash())
+        return inFlight.containsKey(entry.hash())
                 || checking.containsKey(entry.hash())
                 || comingOtherwise.test(entry.hash())
                 || peers.stream().anyMatch(peer -> !peer.isStalled() && peer.mayHave(entry, clock.millis()));
@@ -180,7 +180,7 @@ final class BodySync {
         if (hashes.isEmpty() || !send(peer, hashes, false)) {
             return false;
         }
-        window.unasked().removeIf(entry -> flying.containsKey(entry.hash()));
+        window.unasked().removeIf(entry -> inFlight.containsKey(entry.hash()));
         return true;
     }
 
@@ -190,12 +190,12 @@ final class BodySync {
             return false;
         }
         BodyRequest request = new BodyRequest(message, hashes.size() * usualBytes, clock.millis());
-        long patience = TIMEOUT_MILLIS + worstBytes(hashes.size()) / PATIENT_BYTES_PER_MILLI;
+        long timeoutMillis = TIMEOUT_MILLIS + worstBytes(hashes.size()) / MIN_BYTES_PER_MILLI;
         request.overtaken = overtaking;
-        request.expireAfter(timers, patience, () -> timedOut(peer, request));
+        request.expireAfter(timers, timeoutMillis, () -> timedOut(peer, request));
         peer.bodyRequests().add(request);
-        hashes.forEach(hash -> flying.put(hash, request));
-        flyingBytes += request.expectedBytes;
+        hashes.forEach(hash -> inFlight.put(hash, request));
+        inFlightBytes += request.expectedBytes;
         return true;
     }
 
@@ -207,17 +207,17 @@ final class BodySync {
     /** Also requests an overdue lowest body from an idle peer, so that the slowest peer does not set the pace. */
     private void overtake(List<SyncPeer> free) {
         Optional<BlockEntry> lowest = window.lowest();
-        BodyRequest slow = lowest.isEmpty() ? null : flying.get(lowest.get().hash());
+        BodyRequest slow = lowest.isEmpty() ? null : inFlight.get(lowest.get().hash());
         if (slow == null || slow.overtaken) {
             return;
         }
         long waited = clock.millis() - slow.sentMillis();
         if (waited < OVERTAKE_MILLIS) {
-            lookAgain(OVERTAKE_MILLIS - waited);
+            recheckAfter(OVERTAKE_MILLIS - waited);
             return;
         }
         List<BlockHash> awaited = slow.hashes.stream()
-                .filter(hash -> slow.equals(flying.get(hash)))
+                .filter(hash -> slow.equals(inFlight.get(hash)))
                 .toList();
         for (SyncPeer peer : free) {
             if (peer.isFree()
@@ -230,11 +230,11 @@ final class BodySync {
         }
     }
 
-    private void lookAgain(long millis) {
-        if (!lookingAgain) {
-            lookingAgain = true;
+    private void recheckAfter(long millis) {
+        if (!recheckScheduled) {
+            recheckScheduled = true;
             timers.after(millis, () -> {
-                lookingAgain = false;
+                recheckScheduled = false;
                 ask();
             });
         }
@@ -243,7 +243,7 @@ final class BodySync {
     private void timedOut(SyncPeer peer, BodyRequest request) {
         release(request);
         peer.slowDown();
-        peer.doubt();
+        peer.distrust();
         ask();
     }
 
@@ -251,13 +251,13 @@ final class BodySync {
     private void release(BodyRequest request) {
         request.cancelTimeout();
         for (BlockHash hash : request.hashes) {
-            if (flying.remove(hash, request) && !checking.containsKey(hash)) {
+            if (inFlight.remove(hash, request) && !checking.containsKey(hash)) {
                 window.giveBack(hash);
             }
         }
         if (!request.released) {
             request.released = true;
-            flyingBytes -= request.expectedBytes;
+            inFlightBytes -= request.expectedBytes;
         }
     }
 
@@ -267,7 +267,7 @@ final class BodySync {
             // The first body is never omitted for its size, so the peer does not have it.
             peer.lacks(first, clock.millis() + LACKING_MILLIS);
             if (first.equals(peer.tip())) {
-                peer.doubt();
+                peer.distrust();
             }
             return;
         }
@@ -310,14 +310,14 @@ final class BodySync {
                 intake.offer(
                         List.copyOf(blocks.subList(start, end)),
                         peer.link().key(),
-                        (hash, outcome) -> judged(peer, hash, outcome));
+                        (hash, outcome) -> onOutcome(peer, hash, outcome));
                 start = end;
                 bytes = 0;
             }
         }
     }
 
-    private void judged(SyncPeer peer, BlockHash block, BlockOutcome outcome) {
+    private void onOutcome(SyncPeer peer, BlockHash block, BlockOutcome outcome) {
         Integer size = checking.remove(block);
         boolean wasFull = checkingBytes >= MAX_CHECKING_BYTES;
         checkingBytes -= size == null ? 0 : size;
@@ -342,11 +342,11 @@ final class BodySync {
             // the block. Others may have the right one.
             peer.lacks(block, clock.millis() + LACKING_MILLIS);
             window.giveBack(block);
-            peer.doubt();
+            peer.distrust();
             peer.link().penalise(100, rejection);
         } else if (rejection.reason().fault() == Fault.SENDER && state.equals(Optional.of(BlockState.INVALID))) {
             // The rejected block may also be another block of the branch, fetched from another peer before.
-            peer.doubt();
+            peer.distrust();
             peer.link().penalise(100, rejection);
         }
     }

@@ -99,9 +99,9 @@ final class HeaderSync {
     }
 
     /** Whether all peers that connected by then and claim a better tip have had time to respond. */
-    boolean hadTheirTurn(Collection<SyncPeer> peers, long byMillis) {
+    boolean haveHadTimeToRespond(Collection<SyncPeer> peers, long byMillis) {
         return peers.stream()
-                .filter(peer -> peer.connectedMillis() <= byMillis && !peer.isDoubted())
+                .filter(peer -> peer.connectedMillis() <= byMillis && !peer.isDistrusted())
                 .filter(peer -> peer.work().compareTo(chain.bestHeader().work()) > 0)
                 .allMatch(peer -> peer.wasAskedForHeaders() && !isBeingAsked(peer));
     }
@@ -235,7 +235,7 @@ final class HeaderSync {
     }
 
     private void pause(SyncPeer peer, long millis) {
-        peer.doubt();
+        peer.distrust();
         peer.headersNotBeforeMillis = clock.millis() + millis;
     }
 
@@ -303,7 +303,7 @@ final class HeaderSync {
 
     private void timedOut(SyncPeer peer, Collection<SyncPeer> peers) {
         peer.headersOverdue = true;
-        peer.doubt();
+        peer.distrust();
         ask(peers);
     }
 
@@ -356,7 +356,7 @@ final class HeaderSync {
     }
 
     private void refused(SyncPeer peer, BlockHeader header, Rejection rejection) {
-        peer.doubt();
+        peer.distrust();
         long pause = REFUSED_PAUSE_MILLIS;
         switch (rejection.reason().fault()) {
             case SENDER -> peer.link().penalise(100, rejection);

@@ -21,7 +21,7 @@ final class Readiness {
     /**
      * How long neither the head nor the lowest missing body may move: three times what a silent peer has for an answer.
      */
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long STALL_MILLIS = 60_000;
 
     private boolean ready = true;
     private boolean withheld;
@@ -44,8 +44,8 @@ final class Readiness {
         head = newHead.hash();
         firstMissing = missing;
         boolean near = isWithin(newHead, best, ready && !withheld ? UNREADY_BEYOND : READY_WITHIN);
-        boolean standsStill = nowMillis - movedMillis >= PATIENCE_MILLIS;
-        withheld = !near && !moved && (withheld || (standsStill && !ready));
+        boolean isStalled = nowMillis - movedMillis >= STALL_MILLIS;
+        withheld = !near && !moved && (withheld || (isStalled && !ready));
         ready = near || withheld;
         return ready;
     }

@@ -52,7 +52,7 @@ final class SyncPeer {
     private BlockHash tip;
     private long height;
     private Work work;
-    private boolean doubted;
+    private boolean distrusted;
 
     /** When it was asked for headers last; when it connected, if never. */
     private long waitingSinceMillis;
@@ -189,16 +189,16 @@ final class SyncPeer {
     /**
      * Ignores the peer's claims until it proves one, because it did not respond or its response did not confirm them.
      */
-    void doubt() {
-        doubted = true;
+    void distrust() {
+        distrusted = true;
     }
 
     void trust() {
-        doubted = false;
+        distrusted = false;
     }
 
-    boolean isDoubted() {
-        return doubted;
+    boolean isDistrusted() {
+        return distrusted;
     }
 
     Deque<BodyRequest> bodyRequests() {

@@ -135,7 +135,7 @@ public final class Synchroniser {
     public void foundInvalid(NodeKey from, Rejection why) {
         SyncPeer peer = peers.get(from);
         if (peer != null) {
-            peer.doubt();
+            peer.distrust();
             peer.link().penalise(100, why);
         }
     }
@@ -170,8 +170,8 @@ public final class Synchroniser {
      * Whether all peers that connected by the given time and claim better headers than are known here have had time to
      * show them.
      */
-    public boolean hadTheirTurn(long byMillis) {
-        return headers.hadTheirTurn(peers.values(), byMillis);
+    public boolean haveHadTimeToRespond(long byMillis) {
+        return headers.haveHadTimeToRespond(peers.values(), byMillis);
     }
 
     /** The tip of a peer, if its header is known here. */
@@ -213,7 +213,7 @@ public final class Synchroniser {
         Work bestWork = head.work();
         long targetHeight = head.height();
         List<SyncPeer> trusted = new ArrayList<>(peers.values());
-        trusted.removeIf(SyncPeer::isDoubted);
+        trusted.removeIf(SyncPeer::isDistrusted);
         trusted.sort(Comparator.comparing(SyncPeer::work));
         if (!trusted.isEmpty() && trusted.getLast().work().compareTo(bestWork) > 0) {
             bestWork = trusted.getLast().work();
@@ -235,7 +235,7 @@ public final class Synchroniser {
                 targetHeight,
                 Math.round(speed.transactionsPerSecond(now)),
                 remainingMillis(targetHeight - head.height(), speed.blocksPerSecond(now)),
-                ready && !chain.isBaseDoubted(),
+                ready && !chain.isBaseContested(),
                 readiness.isWithheld());
     }
 

@@ -35,7 +35,7 @@ class FirstPeerTest {
         candidates = List.of(refused(RejectionReason.UNREACHABLE));
         firstPeer.searched();
 
-        nowMillis += FirstPeer.PATIENCE_MILLIS - 1;
+        nowMillis += FirstPeer.MAX_WAIT_MILLIS - 1;
         assertThat(firstPeer.isAwaited()).isTrue();
         nowMillis++;
         assertThat(firstPeer.isAwaited()).isFalse();
@@ -43,7 +43,7 @@ class FirstPeerTest {
 
     @Test
     void shouldNotWaitForNameServersLongerThanForPeers() {
-        nowMillis += FirstPeer.PATIENCE_MILLIS;
+        nowMillis += FirstPeer.MAX_WAIT_MILLIS;
 
         assertThat(firstPeer.isAwaited()).isFalse();
     }

@@ -14,7 +14,7 @@ class ClockWatchTest {
 
     @Test
     void shouldReportNothingIfNoPeerSendsItsTime() {
-        ClockReport report = ClockWatch.judge(List.of(), 0);
+        ClockReport report = ClockWatch.evaluate(List.of(), 0);
 
         assertThat(report.state()).isEqualTo(State.UNKNOWN);
         assertThat(report.offsetMillis()).isEmpty();
@@ -30,7 +30,7 @@ class ClockWatchTest {
 
     @Test
     void shouldBlameNoClockOnATie() {
-        ClockReport report = ClockWatch.judge(List.of(-WRONG), 0);
+        ClockReport report = ClockWatch.evaluate(List.of(-WRONG), 0);
 
         assertThat(report.state()).isEqualTo(State.DIFFERS);
         assertThat(report.isWrong()).isFalse();
@@ -53,6 +53,6 @@ class ClockWatchTest {
     }
 
     private static State state(long... offsets) {
-        return ClockWatch.judge(Arrays.stream(offsets).boxed().toList(), 0).state();
+        return ClockWatch.evaluate(Arrays.stream(offsets).boxed().toList(), 0).state();
     }
 }

@@ -30,7 +30,7 @@ class CandidateTableTest {
         table.dialBegins(ADDRESS, 0);
         table.dialEnded(ADDRESS, new DialOutcome.Refused(new Rejection(reason, ""), Optional.empty()), 0);
 
-        assertThat(table.isAtRest(ADDRESS, source, NOBODY, 1_000)).isNotEqualTo(due);
+        assertThat(table.canSkip(ADDRESS, source, NOBODY, 1_000)).isNotEqualTo(due);
         table.found(ADDRESS, source, 1_000);
 
         assertThat(table.due(NOBODY, 1_000).open()).hasSize(due ? 1 : 0);

@@ -378,9 +378,9 @@ class DiscoveryTest {
 
     @Test
     void shouldBackOffFromAnAddressThatOnlyPeersReported() {
-        Discovery hearsay = discovery(source("exchange", HERE));
+        Discovery fromPeers = discovery(source("exchange", HERE));
 
-        runs(hearsay, 30);
+        runs(fromPeers, 30);
 
         assertThat(dialled).hasSizeLessThan(8);
     }

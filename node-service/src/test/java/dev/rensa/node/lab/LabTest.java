@@ -70,11 +70,11 @@ class LabTest {
 
         assertThat(transportLink.closed).map(Rejection::reason).contains(RejectionReason.CUT_BY_LAB);
         assertThat(transportLink.penalties).isZero();
-        assertThat(lab.judge(key(1)).orElseThrow().detail()).contains("/lab/links");
-        assertThat(lab.judge(key(2))).isEmpty();
+        assertThat(lab.check(key(1)).orElseThrow().detail()).contains("/lab/links");
+        assertThat(lab.check(key(2))).isEmpty();
 
         lab.heal(key(1));
-        assertThat(lab.judge(key(1))).isEmpty();
+        assertThat(lab.check(key(1))).isEmpty();
         assertThat(healed).isEqualTo(1);
     }
 

@@ -203,7 +203,7 @@ final class FakeChain implements ChainView {
     }
 
     @Override
-    public boolean isBaseDoubted() {
+    public boolean isBaseContested() {
         return false;
     }
 

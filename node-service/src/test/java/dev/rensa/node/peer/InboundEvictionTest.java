@@ -19,8 +19,8 @@ class InboundEvictionTest {
         }
         taken.add(place("lone", "lone", 1));
 
-        assertThat(InboundEviction.givesWay(taken, "new")).contains("many-0");
-        assertThat(InboundEviction.givesWay(taken, "lone")).contains("many-0");
+        assertThat(InboundEviction.chooseVictim(taken, "new")).contains("many-0");
+        assertThat(InboundEviction.chooseVictim(taken, "lone")).contains("many-0");
     }
 
     @Test
@@ -29,13 +29,13 @@ class InboundEvictionTest {
         for (int i = 0; i < 8; i++) {
             taken.add(place("many-" + i, "many", i));
         }
-        assertThat(InboundEviction.givesWay(taken, "many")).isEmpty();
+        assertThat(InboundEviction.chooseVictim(taken, "many")).isEmpty();
 
         List<Place<String>> spread = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             spread.add(place("each-" + i, "group-" + i, i));
         }
-        assertThat(InboundEviction.givesWay(spread, "new")).isEmpty();
+        assertThat(InboundEviction.chooseVictim(spread, "new")).isEmpty();
     }
 
     /** However many addresses an attacker has, half of the established, fast peers stay. */
@@ -47,7 +47,7 @@ class InboundEvictionTest {
         }
         for (int wave = 0; wave < 1_000; wave++) {
             String group = "attacker-" + wave;
-            InboundEviction.givesWay(taken, group).ifPresent(victim -> {
+            InboundEviction.chooseVictim(taken, group).ifPresent(victim -> {
                 taken.removeIf(place -> place.link().equals(victim));
                 taken.add(new Place<>(group, group, 0, 10));
             });

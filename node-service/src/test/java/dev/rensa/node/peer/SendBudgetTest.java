@@ -92,7 +92,7 @@ class SendBudgetTest {
         PeerLimits limits =
                 TestLimits.withBudgets(TestLimits.withTimes(PeerNode.LIMITS, 10_000, 1_000, 8_000), 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         int stepMillis = 50;
-        int bytesPerStep = Pace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
+        int bytesPerStep = ReadPace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
         int steps = 30_000 / stepMillis;
         List<Wire> trickling = new ArrayList<>();
         List<PeerLink> sluggish = new ArrayList<>();

@@ -134,7 +134,7 @@ final class Network {
     }
 
     private static boolean hasCut(SimulatedNode by, SimulatedNode whom) {
-        return by.lab().judge(whom.key()).isPresent();
+        return by.lab().check(whom.key()).isPresent();
     }
 
     boolean isConnected(SimulatedNode a, SimulatedNode b) {

@@ -214,7 +214,7 @@ final class JoinStory {
         }
 
         @Override
-        public boolean hadTheirTurn(long byMillis) {
+        public boolean haveHadTimeToRespond(long byMillis) {
             return true;
         }
 

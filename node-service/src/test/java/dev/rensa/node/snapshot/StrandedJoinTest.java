@@ -18,7 +18,7 @@ class StrandedJoinTest {
     void shouldReturnToBlock0WhenNoPeerDeliversTheRest() {
         beginImport();
 
-        for (long passed = 0; passed <= SnapshotJoin.STRANDED_MILLIS; passed += STEP_MILLIS) {
+        for (long passed = 0; passed <= SnapshotJoin.IMPORT_STALL_MILLIS; passed += STEP_MILLIS) {
             haveNothing();
             story.pass(STEP_MILLIS);
         }
@@ -37,7 +37,7 @@ class StrandedJoinTest {
         beginImport();
         story.leave(PEER);
 
-        for (long passed = 0; passed <= 2 * SnapshotJoin.STRANDED_MILLIS; passed += STEP_MILLIS) {
+        for (long passed = 0; passed <= 2 * SnapshotJoin.IMPORT_STALL_MILLIS; passed += STEP_MILLIS) {
             story.pass(STEP_MILLIS);
         }
 

@@ -44,10 +44,10 @@ class ReadinessTest {
     @Test
     void shouldContinueWithoutBodiesThatDoNotComeForAMinute() {
         update(OWN_BLOCKS);
-        nowMillis += 10 * Readiness.PATIENCE_MILLIS;
+        nowMillis += 10 * Readiness.STALL_MILLIS;
         assertThat(update(2 * OWN_BLOCKS)).as("it has only now heard of them").isFalse();
 
-        nowMillis += Readiness.PATIENCE_MILLIS - 1;
+        nowMillis += Readiness.STALL_MILLIS - 1;
         assertThat(update(2 * OWN_BLOCKS)).isFalse();
         nowMillis++;
         assertThat(update(2 * OWN_BLOCKS)).isTrue();
@@ -57,7 +57,7 @@ class ReadinessTest {
     @Test
     void shouldWaitAgainWhenMissingBodiesComeAfterAll() {
         update(2 * OWN_BLOCKS);
-        nowMillis += Readiness.PATIENCE_MILLIS;
+        nowMillis += Readiness.STALL_MILLIS;
         assertThat(update(2 * OWN_BLOCKS)).isTrue();
         assertThat(readiness.update(head(OWN_BLOCKS + 1), workOf(2 * OWN_BLOCKS), firstMissing, nowMillis))
                 .as("a block of its own is no sign of them")
@@ -67,7 +67,7 @@ class ReadinessTest {
 
         assertThat(update(2 * OWN_BLOCKS)).isFalse();
         assertThat(readiness.isWithheld()).isFalse();
-        nowMillis += Readiness.PATIENCE_MILLIS - 1;
+        nowMillis += Readiness.STALL_MILLIS - 1;
         assertThat(update(2 * OWN_BLOCKS)).isFalse();
     }
 
@@ -75,7 +75,7 @@ class ReadinessTest {
     void shouldNotReportArrivingBodiesAsWithheld() {
         update(2 * OWN_BLOCKS);
         for (int i = 0; i < 10; i++) {
-            nowMillis += Readiness.PATIENCE_MILLIS - 1;
+            nowMillis += Readiness.STALL_MILLIS - 1;
             firstMissing++;
             assertThat(update(2 * OWN_BLOCKS)).isFalse();
         }

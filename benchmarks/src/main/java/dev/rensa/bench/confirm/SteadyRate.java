@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Holds a connection back so that it sends its batches at a steady rate. For one thread. */
-final class Pace implements BooleanSupplier {
+final class SteadyRate implements BooleanSupplier {
     private final long stepNanos;
     private long nextNanos;
 
-    Pace(Duration step) {
+    SteadyRate(Duration step) {
         this.stepNanos = step.toNanos();
         this.nextNanos = System.nanoTime();
     }

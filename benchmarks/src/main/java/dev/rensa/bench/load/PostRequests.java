@@ -12,7 +12,7 @@ import java.util.Map;
  * @param expectedStatus HTTP status of each response
  * @param expectedText part of each response, or empty; JSON-RPC reports errors with status 200
  */
-public record Requests(URI url, List<Post> posts, int expectedStatus, String expectedText) {
+public record PostRequests(URI url, List<Post> posts, int expectedStatus, String expectedText) {
 
     /** One request. */
     public record Post(Map<String, String> headers, String json) {

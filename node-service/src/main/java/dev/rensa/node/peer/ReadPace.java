@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Checks that a peer reads fast enough while other peers wait for responses. A few slow queues could otherwise hold all
  * response memory. Belongs to the connection's event loop.
  */
-final class Pace {
+final class ReadPace {
 
     /**
      * A queue up to this length does not affect other peers: those of all peers together are a small part of the
@@ -28,7 +28,7 @@ final class Pace {
      *
      * @param graceNanos how long a peer may read nothing at all while others wait
      */
-    Pace(long graceNanos, long nowNanos) {
+    ReadPace(long graceNanos, long nowNanos) {
         this.pace = new MinimumPace(
                 MIN_BYTES_PER_SECOND,
                 TimeUnit.NANOSECONDS.toMillis(graceNanos),

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Takes every signature for good, on the writer. */
-final class Trust implements SignatureChecks {
+final class SkippedSignatureChecks implements SignatureChecks {
 
     private final Executor writer;
 
-    Trust(Executor writer) {
+    SkippedSignatureChecks(Executor writer) {
         this.writer = writer;
     }
 

@@ -8,15 +8,15 @@ import java.util.function.IntUnaryOperator;
  * @param maximum the limit in bytes on any network
  * @param onNetwork the limit in bytes, given the network's maximum transaction bytes per block
  */
-record BodyLimit(int maximum, IntUnaryOperator onNetwork) {
+record MessageSizeLimit(int maximum, IntUnaryOperator onNetwork) {
 
     /** The same on every network. */
-    static BodyLimit bytes(int maximum) {
-        return new BodyLimit(maximum, _ -> maximum);
+    static MessageSizeLimit bytes(int maximum) {
+        return new MessageSizeLimit(maximum, _ -> maximum);
     }
 
     /** A count followed by the given number of elements, on every network. */
-    static BodyLimit list(int maximum, int elementBytes) {
+    static MessageSizeLimit list(int maximum, int elementBytes) {
         return bytes(listBytes(maximum, elementBytes));
     }
 

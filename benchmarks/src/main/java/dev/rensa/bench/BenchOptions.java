@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param walletTransfers (i) transfers of one account, a round
  * @param markdown file for the table; empty for none
  */
-record Options(
+record BenchOptions(
         String parts,
         List<MeasuredNetwork> networks,
         int seconds,
@@ -70,7 +70,7 @@ record Options(
             "--store-accounts", "10000");
 
     /** Parts with their options. */
-    static Options parse(List<String> arguments) {
+    static BenchOptions parse(List<String> arguments) {
         boolean quick = arguments.contains("--quick");
         Map<String, String> values = new HashMap<>(quick ? QUICK : Map.of());
         Deque<String> rest = new ArrayDeque<>(arguments);
@@ -91,7 +91,7 @@ record Options(
                     "--peers without a number compares part f with other programs. Add part f, or a number for part b.");
         }
         UnaryOperator<String> value = option -> values.getOrDefault(option, USUAL.getOrDefault(option, ""));
-        return new Options(
+        return new BenchOptions(
                 parts.orElse(otherPrograms ? "f" : ALL_PARTS),
                 networks("--networks", value.apply("--networks")),
                 number("--seconds", value.apply("--seconds")),
