@@ -25,5 +25,6 @@ class SharedSettingsTest {
         }
 
         assertThat(settings.getProperty("quarkus.log.console.format")).startsWith("%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
+        assertThat(settings.getProperty("quarkus.log.console.filter")).isEqualTo("printable");
     }
 }

@@ -18,6 +18,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("database", Set.of()),
                         Map.entry("node", Set.of()),
                         Map.entry("limit", Set.of()),
+                        Map.entry("output", Set.of()),
                         Map.entry("nativeimage", Set.of()),
                         Map.entry("secret", Set.of()),
                         Map.entry("loop", Set.of())));

@@ -19,6 +19,7 @@ import dev.rensa.node.quorum.VotingConsensus;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.output.Printable;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
 import java.io.Console;
@@ -128,7 +129,7 @@ final class MaintenanceCommands {
                 }
             };
         } catch (MaintenanceException | CannotStartException e) {
-            err.println(e.getMessage());
+            err.println(Printable.line(String.valueOf(e.getMessage())));
             return FAILED;
         } catch (StorageException e) {
             err.println("The chain cannot be used (rensa.data-dir): " + e.getMessage() + ".");

@@ -1,6 +1,7 @@
 package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.AuditProgress;
+import dev.rensa.service.output.Printable;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +60,7 @@ public final class ProgressBar implements AuditProgress {
     /** Prints a line below the progress bar. */
     void say(String sentence) {
         finish();
-        out.println(sentence);
+        out.println(Printable.line(sentence));
     }
 
     /** Draws the last state of the step in progress and ends its line. */

@@ -15,6 +15,7 @@ import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.service.output.Printable;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ final class GenesisCommand implements Callable<Integer> {
         Genesis genesis = genesis(keys, words);
         List<String> next = folder.write(genesis, secrets, words);
         PrintWriter out = command().getOut();
-        out.println("Created the network " + genesis.name() + " (" + genesis.networkHash() + "). Validators: "
+        out.println("Created the network " + Printable.line(genesis.name()) + " (" + genesis.networkHash() + "). Validators: "
                 + keys.size() + ", accounts: " + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
         out.println();

@@ -13,6 +13,7 @@ import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.output.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,7 +42,6 @@ import picocli.CommandLine.Spec;
 final class ReceiptCommand implements Callable<Integer> {
 
     private static final int INVALID = 1;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\"]");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -96,7 +95,7 @@ final class ReceiptCommand implements Callable<Integer> {
             describeSigners(receipt, genesis, out);
             return 0;
         } catch (InvalidReceiptException e) {
-            out.println("The receipt is invalid: " + printable(String.valueOf(e.getMessage())) + ".");
+            out.println("The receipt is invalid: " + Printable.line(String.valueOf(e.getMessage())) + ".");
             return INVALID;
         } finally {
             out.flush();
@@ -105,12 +104,12 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static void describe(Transaction transaction, BlockHeader block, Genesis genesis, PrintWriter out) {
         out.println("The receipt is valid. This payment is final:");
-        out.println("  network      " + printable(genesis.name()));
+        out.println("  network      " + Printable.line(genesis.name()));
         out.println("  amount       " + transaction.amount().toCoins() + " " + genesis.coinSymbol());
         out.println("  from         " + new Address(genesis.addressPrefix(), transaction.sender()));
         out.println("  to           " + new Address(genesis.addressPrefix(), transaction.recipient()));
         if (!transaction.memo().isEmpty()) {
-            out.println("  memo         \"" + printable(transaction.memo()) + "\"");
+            out.println("  memo         " + Printable.quoted(transaction.memo()));
         }
         out.println("  transaction  " + transaction.id());
         out.println(
@@ -134,13 +133,6 @@ final class ReceiptCommand implements Callable<Integer> {
             out.println(
                     "This relies on the keys of these and all earlier validators. To exclude former ones, use --trust.");
         }
-    }
-
-    /** Escapes what could begin a line, move the cursor or turn the text around, so that it cannot pose as output. */
-    private static String printable(String text) {
-        return UNPRINTABLE
-                .matcher(text)
-                .replaceAll(found -> "\\\\u%04x".formatted(found.group().codePointAt(0)));
     }
 
     private static TrustedBlock restore(String text) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.setup;
 
+import dev.rensa.service.output.Printable;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ public final class SetupCommands {
                 .setErr(errors)
                 .setExecutionExceptionHandler((failure, _, _) -> {
                     if (failure instanceof SetupException) {
-                        errors.println(failure.getMessage());
+                        errors.println(Printable.line(String.valueOf(failure.getMessage())));
                         return 1;
                     }
                     throw failure;
