@@ -152,7 +152,10 @@ class RestoreIT {
     }
 
     private static void start(List<LocalNode> nodes) {
-        nodes.forEach(node -> node.start(BACK_SOON));
+        for (LocalNode node : nodes) {
+            node.start(BACK_SOON);
+            node.awaitLive();
+        }
         nodes.forEach(LocalNode::awaitReady);
     }
 
