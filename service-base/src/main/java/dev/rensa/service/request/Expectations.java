@@ -5,6 +5,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.Size;
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Words for what constraints expect. They follow the name of a parameter or field. */
 final class Expectations {
@@ -14,7 +15,7 @@ final class Expectations {
     static String number(boolean whole, List<Annotation> constraints) {
         String from = "";
         String to = "";
-        for (Annotation constraint : constraints) {
+        for (Annotation constraint : withParts(constraints)) {
             if (constraint instanceof Min min) {
                 from = " from " + min.value();
             } else if (constraint instanceof Max max) {
@@ -25,7 +26,18 @@ final class Expectations {
         return (whole ? "must be a whole number" : "must be a number") + range;
     }
 
+    /** A shared annotation may consist of other constraints. */
+    private static List<Annotation> withParts(List<Annotation> constraints) {
+        return constraints.stream()
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each), Stream.of(each.annotationType().getAnnotations())))
+                .toList();
+    }
+
     static String size(Size size, String unit) {
+        if (size.max() == Integer.MAX_VALUE) {
+            return "must have at least " + size.min() + " " + unit;
+        }
         return "must have " + (size.min() == 0 ? "at most " : size.min() + " to ") + size.max() + " " + unit;
     }
 

@@ -66,8 +66,17 @@ public class ViolationMapper implements ExceptionMapper<ConstraintViolationExcep
         if (name.equals("body")) {
             return Problem.of(400, codes.missingBody(), "the body is empty: send what /q/openapi describes");
         }
+        String expectation =
+                violation.getMessageTemplate().startsWith("{") ? standard(violation, path) : violation.getMessage();
+        // A message can begin with another name, such as that of a header.
+        return Problem.of(
+                400, codes.invalid(), expectation.startsWith("`") ? expectation : "`" + name + "` " + expectation);
+    }
+
+    /** Words for a constraint without a message of its own. */
+    private String standard(ConstraintViolation<?> violation, List<Path.Node> path) {
         Object value = violation.getInvalidValue();
-        String expectation = switch (violation.getConstraintDescriptor().getAnnotation()) {
+        return switch (violation.getConstraintDescriptor().getAnnotation()) {
             case Min _, Max _ ->
                 Expectations.number(!(value instanceof Double), constraints(violation, path)) + ", not " + value;
             case NotNull _ -> "is missing";
@@ -76,9 +85,6 @@ public class ViolationMapper implements ExceptionMapper<ConstraintViolationExcep
             when !Choices.of(pattern.regexp()).isEmpty() -> Expectations.oneOf(Choices.of(pattern.regexp()));
             default -> violation.getMessage();
         };
-        // A message can begin with another name, such as that of a header.
-        return Problem.of(
-                400, codes.invalid(), expectation.startsWith("`") ? expectation : "`" + name + "` " + expectation);
     }
 
     /** All constraints of the parameter or field. */

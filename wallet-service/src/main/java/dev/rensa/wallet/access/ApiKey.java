@@ -20,9 +20,6 @@ public record ApiKey(
         @Nullable Long revokedAtMillis,
         @Nullable String revokedBy) {
 
-    /** Longest name in characters. */
-    public static final int MAX_NAME_LENGTH = 100;
-
     /** Whether the key is valid. */
     public boolean active() {
         return revokedAtMillis == null;

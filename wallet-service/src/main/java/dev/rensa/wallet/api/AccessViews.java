@@ -1,8 +1,14 @@
 package dev.rensa.wallet.api;
 
+import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
+import dev.rensa.wallet.api.WalletInputs.DisplayName;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +25,11 @@ final class AccessViews {
      * @param role {@code reader}, {@code spender}, {@code approver} or {@code admin}
      */
     record NewKey(
-            @Schema(
-                    required = true,
-                    minLength = 1,
-                    maxLength = ApiKey.MAX_NAME_LENGTH,
-                    pattern = ApiDescription.NAME,
-                    examples = "payout service")
-            @Nullable
+            @DisplayName
+            @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "payout service")
             String name,
 
-            @Schema(
-                    required = true,
-                    enumeration = {"reader", "spender", "approver", "admin"},
-                    examples = "spender")
-            @Nullable
+            @NotNull @Pattern(regexp = "reader|spender|approver|admin") @Schema(examples = "spender")
             String role) {}
 
     /**

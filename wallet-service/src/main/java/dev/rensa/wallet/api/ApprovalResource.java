@@ -1,12 +1,15 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.PolicyRefusalException;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Pattern;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -15,11 +18,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +30,6 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "policies")
 public class ApprovalResource {
-
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 100;
-    static final Set<String> STATES = Set.of(Approval.WAITING, Approval.APPROVED, Approval.REFUSED);
 
     private final Approvals approvals;
     private final WalletLookup lookup;
@@ -53,19 +49,19 @@ public class ApprovalResource {
     @Operation(
             summary = "Lists approvals, newest first. Without `state`, lists those that are waiting, or "
                     + "approved but not yet sent")
-    public PolicyViews.ApprovalList list(
-            @QueryParam("state") @Nullable String state,
-            @QueryParam("before") @Nullable String before,
-            @QueryParam("limit") @Nullable String limit) {
-        if (state != null && !STATES.contains(state)) {
-            throw ProblemException.malformed("the parameter `state` must be `" + Approval.WAITING + "`, `"
-                    + Approval.APPROVED + "` or `" + Approval.REFUSED + "`");
-        }
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        List<Approval> page = approvals.list(state, before, size);
+    public PolicyViews.ApprovalList listApprovals(
+            @QueryParam("state")
+                    @Pattern(regexp = Approval.APPROVED + "|" + Approval.WAITING + "|" + Approval.REFUSED)
+                    @Schema(description = "Filter by state")
+                    @Nullable
+                    String state,
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+
+        List<Approval> page = approvals.list(state, before, limit);
         return new PolicyViews.ApprovalList(
                 page.stream().map(this::view).toList(),
-                page.size() < size ? null : page.getLast().id());
+                page.size() < limit ? null : page.getLast().id());
     }
 
     @GET
@@ -75,7 +71,7 @@ public class ApprovalResource {
     @Operation(summary = "Returns an approval")
     @APIResponse(responseCode = "200", description = "The approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
-    public PolicyViews.ApprovalView get(@PathParam("approvalId") String approvalId) {
+    public PolicyViews.ApprovalView getApproval(@PathParam("approvalId") String approvalId) {
         return view(approvals.get(approvalId));
     }
 
@@ -91,21 +87,19 @@ public class ApprovalResource {
     @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
     @APIResponse(responseCode = "422", description = "insufficient-funds, " + PolicyRefusalException.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
-    public PolicyViews.ApprovalView approve(
+    public PolicyViews.ApprovalView approveTransfer(
             @PathParam("approvalId") String approvalId,
-            @Parameter(
-                            description =
-                                    "Confirms that the original wallet did not pay this request, which was restored from a "
-                                            + "backup",
-                            schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
-                    @QueryParam("unpaid")
-                    @Nullable
-                    String unpaid) {
-        boolean isUnpaid = RequestReader.flag(unpaid, "unpaid");
+            @QueryParam("unpaid")
+                    @DefaultValue("false")
+                    @Schema(
+                            description = "Confirms that the original wallet did not pay this request, which was "
+                                    + "restored from a backup")
+                    boolean unpaid) {
+
         return view(approvals.approve(
                 approvalId,
                 caller.actor(),
-                isUnpaid,
+                unpaid,
                 approval -> reader.transfer(lookup.wallet(approval.wallet()), approval)));
     }
 
@@ -116,7 +110,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "200", description = "The refused approval")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
-    public PolicyViews.ApprovalView refuse(@PathParam("approvalId") String approvalId) {
+    public PolicyViews.ApprovalView refuseTransfer(@PathParam("approvalId") String approvalId) {
         return view(approvals.refuse(approvalId, caller.actor()));
     }
 
@@ -128,7 +122,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "403", description = "other-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided")
-    public PolicyViews.ApprovalView withdraw(@PathParam("approvalId") String approvalId) {
+    public PolicyViews.ApprovalView withdrawTransfer(@PathParam("approvalId") String approvalId) {
         return view(approvals.withdraw(approvalId, caller.actor()));
     }
 

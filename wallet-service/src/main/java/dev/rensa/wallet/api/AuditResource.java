@@ -2,8 +2,11 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.api.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -21,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "access")
 public class AuditResource {
 
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 100;
-
     private final AuditLog audit;
 
     public AuditResource(AuditLog audit) {
@@ -33,12 +33,12 @@ public class AuditResource {
     @GET
     @RolesAllowed("admin")
     @Operation(summary = "Lists changes to keys, wallets, policies and the vault, newest first")
-    public AccessViews.AuditPage list(
-            @QueryParam("before") @Nullable String before, @QueryParam("limit") @Nullable String limit) {
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        List<AuditEntry> page = audit.list(before, size);
+    public AccessViews.AuditPage listAuditRecords(
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+        List<AuditEntry> page = audit.list(before, limit);
         return new AccessViews.AuditPage(
                 page.stream().map(AccessViews.AuditView::of).toList(),
-                page.size() < size ? null : page.getLast().id());
+                page.size() < limit ? null : page.getLast().id());
     }
 }

@@ -18,6 +18,8 @@ import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.WriterReplies;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -39,7 +41,6 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and restores encrypted backups. */
 @Path("/")
@@ -103,14 +104,14 @@ public class BackupResource {
     @APIResponse(responseCode = "200", description = "The file; docs/operations-wallet.md describes it")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
-    public Response backup(BackupViews.@Nullable NewBackup body) throws IOException {
-        String passphrase = VaultResource.required(RequestReader.body(body).passphrase());
+    public Response createBackup(@NotNull @Valid BackupViews.NewBackup body) throws IOException {
+
         wallets.requireUnlocked();
         takeTurn();
         java.nio.file.Path file = Files.createTempFile("rensa-wallet-", ".backup");
         try {
             try (OutputStream output = Files.newOutputStream(file)) {
-                backups.write(output, passphrase);
+                backups.write(output, body.passphrase());
             }
             audit.add(caller.actor(), "backup-made", Files.size(file) + " bytes");
             long size = Files.size(file);
@@ -142,12 +143,10 @@ public class BackupResource {
     @APIResponse(responseCode = "422", description = "backup-damaged, backup-of-other-version")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "busy: another backup is being made or restored")
-    public BackupViews.RestoredView restore(
-            @RestForm("file") @Nullable FileUpload file, @RestForm("passphrase") @Nullable String passphrase)
+    public BackupViews.RestoredView restoreBackup(
+            @RestForm("file") @NotNull FileUpload file, @RestForm("passphrase") @NotNull String passphrase)
             throws IOException {
-        if (file == null || passphrase == null) {
-            throw ProblemException.malformed("send a form with the fields `file` and `passphrase`");
-        }
+
         wallets.requireUnlocked();
         takeTurn();
         try (InputStream content = Files.newInputStream(file.uploadedFile());
@@ -180,7 +179,7 @@ public class BackupResource {
                     + "wallet is permanently stopped and has not paid them")
     @APIResponse(responseCode = "200", description = "The numbers of released and of still held transfers")
     @APIResponse(responseCode = "503", description = "no-node")
-    public BackupViews.ReleasedView release() {
+    public BackupViews.ReleasedView releaseTransfers() {
         BlockHash network = nodes.requireNetwork().hash();
         List<PublicKey> senders = WriterReplies.await(restoration.senders(network));
         Map<PublicKey, AccountView> views = new HashMap<>();

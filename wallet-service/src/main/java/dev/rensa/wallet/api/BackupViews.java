@@ -1,8 +1,9 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.key.Vault;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for backups. */
 final class BackupViews {
@@ -15,12 +16,9 @@ final class BackupViews {
      * @param passphrase encrypts the file, 8 to 1,024 characters; anyone who has both can spend the funds
      */
     record NewBackup(
-            @Schema(
-                    required = true,
-                    minLength = Vault.MIN_PASSPHRASE_LENGTH,
-                    maxLength = Vault.MAX_PASSPHRASE_LENGTH,
-                    examples = "correct horse battery staple")
-            @Nullable
+            @NotNull
+            @Size(min = Vault.MIN_PASSPHRASE_LENGTH, max = Vault.MAX_PASSPHRASE_LENGTH)
+            @Schema(examples = "correct horse battery staple")
             String passphrase) {
         @Override
         public String toString() {

@@ -1,14 +1,20 @@
 package dev.rensa.wallet.api;
 
+import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.api.WalletInputs.DisplayName;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -18,12 +24,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** The address book: names for addresses that people pay. */
 @Path("/contacts")
@@ -31,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "contacts")
 public class ContactResource {
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "A display name", minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN)
+    @interface ContactName {}
 
     private final ContactStore contacts;
     private final Presenter presenter;
@@ -50,7 +63,7 @@ public class ContactResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists contacts, sorted by name")
-    public KeyViews.ContactList list() {
+    public KeyViews.ContactList listContacts() {
         return new KeyViews.ContactList(contacts.list().stream().map(this::view).toList());
     }
 
@@ -61,14 +74,12 @@ public class ContactResource {
     @Operation(summary = "Creates or replaces a contact")
     @APIResponse(responseCode = "200", description = "The entry")
     @APIResponse(responseCode = "409", description = "too-many-contacts")
-    public KeyViews.ContactView put(@PathParam("name") String name, KeyViews.@Nullable NewContact body) {
-        KeyViews.NewContact request = RequestReader.body(body);
-        String label = RequestReader.label(name, "name", Contact.MAX_NAME_LENGTH);
-        PublicKey key = RequestReader.address(request.address(), "address", presenter.prefix());
-        String note = request.note() == null ? "" : request.note().strip();
-        if (note.length() > Contact.MAX_NOTE_LENGTH) {
-            throw ProblemException.malformed("the field `note` may have at most " + Contact.MAX_NOTE_LENGTH + " characters");
-        }
+    public KeyViews.ContactView putContact(
+            @PathParam("name") @DisplayName @ContactName String name, @NotNull @Valid KeyViews.NewContact body) {
+        String label = name.strip();
+        PublicKey key = RequestReader.address(body.address(), "address", presenter.prefix());
+        String note = Objects.requireNonNullElse(body.note(), "");
+
         Optional<Contact> former = contacts.find(label);
         long createdAt = former.map(Contact::createdAtMillis).orElseGet(clock::millis);
         Contact contact = new Contact(label, key, note, createdAt);
@@ -93,7 +104,7 @@ public class ContactResource {
     @Operation(summary = "Removes an entry of the address book")
     @APIResponse(responseCode = "204", description = "The contact was removed")
     @APIResponse(responseCode = "404", description = "unknown-contact")
-    public Response remove(@PathParam("name") String name) {
+    public Response deleteContact(@PathParam("name") @ContactName String name) {
         if (!audit.order(caller.actor(), "contact-removed", name, () -> contacts.remove(name))) {
             throw new ProblemException(WalletProblem.UNKNOWN_CONTACT, "no contact has this name");
         }

@@ -82,12 +82,19 @@ public class EventsResource {
                                                 EventViews.GapView.class
                                             })))
     @APIResponse(responseCode = "503", description = "too-many-listeners")
-    public Multi<OutboundSseEvent> events(
+    public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
             @QueryParam("wallet") @Nullable String wallet,
             @QueryParam("transfer") @Nullable String transfer,
-            @QueryParam("types") @Nullable String types,
-            @QueryParam("after") @Nullable String after,
+            @QueryParam("types")
+                    @Schema(
+                            description = "Comma-separated event types to include",
+                            minLength = 1,
+                            examples = "received.final,transfer.failed")
+                    @Nullable
+                    String types,
+            @QueryParam("after") @Schema(description = "The last id that was seen", minLength = 1) @Nullable
+                    String after,
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
         TransferFeed.Filter filter = new TransferFeed.Filter(
                 wallet == null ? null : new WalletId(wallet),
@@ -107,12 +114,13 @@ public class EventsResource {
         for (String name : text.split(",", -1)) {
             Set<NoticeType> named = NoticeType.named(name.strip());
             if (named.isEmpty()) {
-                throw ProblemException.malformed("`types` must contain only `transfer`, `received`, `chain`, or these names: "
-                        + String.join(
-                                ", ",
-                                Arrays.stream(NoticeType.values())
-                                        .map(NoticeType::code)
-                                        .toList()));
+                throw ProblemException.malformed(
+                        "`types` must contain only `transfer`, `received`, `chain`, or these names: "
+                                + String.join(
+                                        ", ",
+                                        Arrays.stream(NoticeType.values())
+                                                .map(NoticeType::code)
+                                                .toList()));
             }
             types.addAll(named);
         }

@@ -2,11 +2,13 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.api.WalletInputs.RequestKey;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -15,9 +17,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -46,27 +47,26 @@ public class FaucetResource {
     @RolesAllowed("reader")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Sends coins of the development network to an address")
-    @APIResponse(
+    @APIResponseSchema(
+            value = Views.TransferView.class,
             responseCode = "202",
-            description = "The transfer as it was accepted",
-            content = @Content(schema = @Schema(implementation = Views.TransferView.class)))
+            responseDescription = "The transfer as it was accepted")
     @APIResponse(responseCode = "404", description = "faucet-off")
     @APIResponse(responseCode = "422", description = "insufficient-funds, transfer-limit, day-limit, approval-needed")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "429", description = "faucet-client-limit or faucet-recipient-limit")
-    public Response drip(
-            @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
-            Requests.@Nullable NewDrip body) {
-        Requests.NewDrip request = RequestReader.body(body);
+    public Response requestCoins(
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
+            @NotNull Requests.NewDrip body) {
         String prefix = nodes.requireNetwork().addressPrefix();
         Wallet wallet = faucet.requireWallet();
-        PublicKey recipient = RequestReader.address(request.address(), "address", prefix);
-        Amount amount = RequestReader.amount(request.amount(), request.coins());
-        String name = RequestReader.idempotencyKey(key);
-        Requests.NewTransfer drip = Requests.NewTransfer.of(request.address(), request.amount(), request.coins());
+        PublicKey recipient = RequestReader.address(body.address(), "address", prefix);
+        Amount amount = RequestReader.amount(body.amount(), body.coins());
+
+        Requests.NewTransfer drip = Requests.NewTransfer.of(body.address(), body.amount(), body.coins());
         String client = caller.actor();
         return WalletTransferResource.accepted(
-                faucet.send(client, recipient, amount, name, () -> reader.transfer(wallet, drip, name, client)),
+                faucet.send(client, recipient, amount, key, () -> reader.transfer(wallet, drip, key, client)),
                 presenter);
     }
 }

@@ -40,7 +40,7 @@ public class FeeResource {
             summary = "Returns the fee rate and the expected time until mining for each urgency, fastest first",
             description = "The fee in mon is `feePerKib` * (`transferBytes` + bytes of the memo) / 1024, rounded up,"
                     + " and at least `minimumFee`.")
-    public FeeRateList get() {
+    public FeeRateList getFees() {
         long spacingMillis = nodes.requireNetwork().spacingMillis();
         FeesView current = fees.current();
         return new FeeRateList(

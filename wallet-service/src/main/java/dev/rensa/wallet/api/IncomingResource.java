@@ -57,7 +57,7 @@ public class IncomingResource {
                             + " may be more.")
     @APIResponse(responseCode = "200", description = "The pending payments")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public IncomingList list(@PathParam("id") String id) {
+    public IncomingList listIncoming(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         PendingTransactions.Reading reading = pending.get();
         Map<String, Integer> accounts = wallet.accounts().stream()

@@ -1,12 +1,13 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -17,11 +18,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** Creates, lists and revokes API keys. */
 @Path("/keys")
@@ -44,18 +43,15 @@ public class KeyResource {
     @Operation(
             summary =
                     "Creates an API key and returns its secret once. After the first key, every call needs " + "a key")
-    @APIResponse(
+    @APIResponseSchema(
+            value = AccessViews.KeyView.class,
             responseCode = "201",
-            description = "The key with its secret",
-            content = @Content(schema = @Schema(implementation = AccessViews.KeyView.class)))
+            responseDescription = "The key with its secret")
     @APIResponse(responseCode = "409", description = "first-key-must-be-admin, reserved-name or too-many-keys")
-    public Response create(AccessViews.@Nullable NewKey body) {
-        AccessViews.NewKey request = RequestReader.body(body);
-        String name = RequestReader.label(request.name(), "name", ApiKey.MAX_NAME_LENGTH);
-        Role role = Role.ofCode(request.role() == null ? "" : request.role())
-                .orElseThrow(() ->
-                        ProblemException.malformed("the field `role` must be `reader`, `spender`, `approver` or `admin`"));
-        KeyRing.Created created = ring.create(name, role, caller.actor());
+    public Response createKey(@NotNull @Valid AccessViews.NewKey body) {
+
+        KeyRing.Created created =
+                ring.create(body.name().strip(), Role.ofCode(body.role()).orElseThrow(), caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(AccessViews.KeyView.of(created.key(), created.secret()))
                 .build();
@@ -63,7 +59,7 @@ public class KeyResource {
 
     @GET
     @Operation(summary = "Lists active and revoked API keys without their secrets, oldest first")
-    public AccessViews.KeyList list() {
+    public AccessViews.KeyList listKeys() {
         return new AccessViews.KeyList(ring.list().stream()
                 .map(key -> AccessViews.KeyView.of(key, null))
                 .toList());
@@ -75,9 +71,10 @@ public class KeyResource {
     @APIResponse(responseCode = "204", description = "The key was revoked")
     @APIResponse(responseCode = "404", description = "unknown-key")
     @APIResponse(responseCode = "409", description = "last-admin-key")
-    public Response revoke(@PathParam("keyId") String keyId) {
+    public Response revokeKey(@PathParam("keyId") String keyId) {
         if (!ring.revoke(keyId, caller.actor())) {
-            throw new ProblemException(WalletProblem.UNKNOWN_KEY, "there is no active key with this id: GET /keys lists them");
+            throw new ProblemException(
+                    WalletProblem.UNKNOWN_KEY, "there is no active key with this id: GET /keys lists them");
         }
         return Response.noContent().build();
     }

@@ -1,9 +1,17 @@
 package dev.rensa.wallet.api;
 
+import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.wallet.api.WalletInputs.DisplayName;
+import dev.rensa.wallet.api.WalletInputs.RequiredAddress;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.Vault;
-import dev.rensa.wallet.key.Wallet;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +41,10 @@ final class KeyViews {
      * @param seconds after which it locks by itself, 1 to 86,400; never when left out
      */
     record Unlock(
-            @Schema(maxLength = Vault.MAX_PASSPHRASE_LENGTH, examples = "correct horse battery staple") @Nullable
+            @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Schema(examples = "correct horse battery staple") @Nullable
             String passphrase,
 
-            @Schema(minimum = "1", maximum = "86400", examples = "600") @Nullable
+            @Min(1) @Max(Vault.MAX_UNLOCK_SECONDS) @Schema(examples = "600") @Nullable
             Integer seconds) {
         @Override
         public String toString() {
@@ -51,15 +59,12 @@ final class KeyViews {
      * @param passphrase the new one, 8 to 1,024 characters
      */
     record NewPassphrase(
-            @Schema(maxLength = Vault.MAX_PASSPHRASE_LENGTH) @Nullable
+            @Size(max = Vault.MAX_PASSPHRASE_LENGTH) @Nullable
             String former,
 
-            @Schema(
-                    required = true,
-                    minLength = Vault.MIN_PASSPHRASE_LENGTH,
-                    maxLength = Vault.MAX_PASSPHRASE_LENGTH,
-                    examples = "correct horse battery staple")
-            @Nullable
+            @NotNull
+            @Size(min = Vault.MIN_PASSPHRASE_LENGTH, max = Vault.MAX_PASSPHRASE_LENGTH)
+            @Schema(examples = "correct horse battery staple")
             String passphrase) {
         @Override
         public String toString() {
@@ -69,13 +74,8 @@ final class KeyViews {
 
     /** A display name, 1 to 100 characters. */
     record NewLabel(
-            @Schema(
-                    required = true,
-                    minLength = 1,
-                    maxLength = Wallet.MAX_LABEL_LENGTH,
-                    pattern = ApiDescription.NAME,
-                    examples = "shop in Kyoto")
-            @Nullable
+            @DisplayName
+            @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "shop in Kyoto")
             String label) {}
 
     /**
@@ -84,12 +84,14 @@ final class KeyViews {
      * @param note at most 500 characters
      */
     record NewContact(
-            @Schema(required = true, pattern = ApiDescription.ADDRESS, examples = ApiDescription.EXAMPLE_ADDRESS)
-            @Nullable
-            String address,
+            @RequiredAddress @Nullable String address,
 
-            @Schema(maxLength = Contact.MAX_NOTE_LENGTH, examples = "pays on Fridays") @Nullable
-            String note) {}
+            @Size(max = Contact.MAX_NOTE_LENGTH) @Schema(examples = "pays on Fridays") @Nullable
+            String note) {
+        NewContact {
+            note = note == null ? null : note.strip();
+        }
+    }
 
     /** An entry of the address book. */
     record ContactView(String name, String address, String note, long createdAtMillis) {}

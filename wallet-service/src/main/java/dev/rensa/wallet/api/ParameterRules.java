@@ -55,8 +55,8 @@ class ParameterRules {
     }
 
     private Optional<String> problem(HttpServerRequest message) {
-        if (message.headers().getAll(WalletTransferResource.IDEMPOTENCY_KEY).size() > 1) {
-            return Optional.of("the header `" + WalletTransferResource.IDEMPOTENCY_KEY + "` is given twice");
+        if (message.headers().getAll(WalletInputs.IDEMPOTENCY_KEY).size() > 1) {
+            return Optional.of("the header `" + WalletInputs.IDEMPOTENCY_KEY + "` is given twice");
         }
         if (message.query() == null) {
             return Optional.empty();

@@ -1,6 +1,10 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.WalletInputs.AccountIndex;
+import dev.rensa.wallet.api.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.WalletInputs.RequestKey;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
@@ -14,7 +18,11 @@ import dev.rensa.wallet.transfer.TransferId;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -30,9 +38,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +52,11 @@ import org.jspecify.annotations.Nullable;
 public class PayoutResource {
 
     private static final String CSV = "text/csv";
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 100;
+    private static final String KEY_MISSING =
+            "`Idempotency-Key` is missing: a payout needs one, because a repeated request would pay twice";
 
     /** The states of each are counted. */
     private static final int MAX_LIST = 100;
-
-    private static final int DEFAULT_LIST = 20;
 
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
@@ -84,22 +90,18 @@ public class PayoutResource {
             summary = "Accepts up to 10,000 transfers, all or none",
             description = "Every line is checked before any is accepted, and all are accepted before any is signed. An"
                     + " Idempotency-Key is required.")
-    @APIResponse(
-            responseCode = "202",
-            description = "The payout",
-            content = @Content(schema = @Schema(implementation = Views.PayoutView.class)))
+    @APIResponseSchema(value = Views.PayoutView.class, responseCode = "202", responseDescription = "The payout")
     @APIResponse(
             responseCode = "422",
             description = "invalid-lines, insufficient-funds, idempotency-key-reused, "
                     + PolicyRefusalException.LIMIT_CODES + ", approval-needed")
     @APIResponse(responseCode = "409", description = "watch-only")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response create(
+    public Response createPayout(
             @PathParam("id") String id,
-            @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
-            Requests.@Nullable NewPayout body) {
-        Requests.NewPayout request = RequestReader.body(body);
-        List<Requests.@Nullable NewTransfer> lines = request.lines() == null ? List.of() : request.lines();
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @NotNull Requests.NewPayout body) {
+        List<Requests.@Nullable NewTransfer> lines = body.lines() == null ? List.of() : body.lines();
         if (lines.stream()
                 .anyMatch(line -> line == null
                         || RequestReader.isGiven(line.account())
@@ -111,7 +113,7 @@ public class PayoutResource {
         return accept(
                 lookup.wallet(id),
                 key,
-                RequestReader.index(request.account()),
+                RequestReader.index(body.account()),
                 lines.stream().map(PayoutReader.Line::of).toList());
     }
 
@@ -123,22 +125,19 @@ public class PayoutResource {
             description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
                     + "optionally memo and fee. A workbook with such a table may be sent as " + WorkbookResource.XLSX
                     + ".")
-    @APIResponse(
-            responseCode = "202",
-            description = "The payout",
-            content = @Content(schema = @Schema(implementation = Views.PayoutView.class)))
-    public Response createFromText(
+    @APIResponseSchema(value = Views.PayoutView.class, responseCode = "202", responseDescription = "The payout")
+    public Response createPayout(
             @PathParam("id") String id,
-            @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
-            @QueryParam("account") @Nullable String account,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @Context HttpHeaders headers,
-            byte @Nullable [] body) {
+            @NotNull byte[] body) {
         return accept(
                 lookup.wallet(id),
                 key,
-                RequestReader.parameter(account, "account", 0, 0, Wallet.MAX_ACCOUNTS),
+                account,
                 PayoutReader.table(
-                        RequestReader.body(body),
+                        body,
                         headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER),
                         nodes.requireNetwork().coinSymbol()));
     }
@@ -150,11 +149,11 @@ public class PayoutResource {
     @Operation(hidden = true)
     public Response createFromWorkbook(
             @PathParam("id") String id,
-            @HeaderParam(WalletTransferResource.IDEMPOTENCY_KEY) @Nullable String key,
-            @QueryParam("account") @Nullable String account,
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
+            @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
             @Context HttpHeaders headers,
-            byte @Nullable [] body) {
-        return createFromText(id, key, account, headers, body);
+            @NotNull byte[] body) {
+        return createPayout(id, key, account, headers, body);
     }
 
     @GET
@@ -163,17 +162,21 @@ public class PayoutResource {
     @Operation(summary = "Lists a wallet's payouts on the current network, newest first")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public Views.PayoutList list(
+    public Views.PayoutList listPayouts(
             @PathParam("id") String id,
-            @QueryParam("before") @Nullable String before,
-            @QueryParam("limit") @Nullable String limit) {
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit")
+                    @DefaultValue("20")
+                    @Min(1)
+                    @Max(MAX_LIST)
+                    @Schema(description = "Maximum number of entries per page")
+                    int limit) {
         Wallet wallet = lookup.wallet(id);
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_LIST, 1, MAX_LIST);
         List<Payout> page = store.list(
-                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
+                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), limit);
         return new Views.PayoutList(
                 page.stream().map(this::view).toList(),
-                page.size() < size ? null : page.getLast().id().value());
+                page.size() < limit ? null : page.getLast().id().value());
     }
 
     @GET
@@ -183,34 +186,34 @@ public class PayoutResource {
     @Operation(summary = "Returns a payout with a page of its lines")
     @APIResponse(responseCode = "200", description = "The payout and its transfers, in the order of its lines")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payout")
-    public Views.PayoutPage get(
+    public Views.PayoutPage getPayout(
             @PathParam("id") String id,
             @PathParam("payoutId") String payoutId,
-            @QueryParam("from") @Nullable String from,
-            @QueryParam("limit") @Nullable String limit) {
+            @QueryParam("from")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(Payout.MAX_LINES)
+                    @Schema(description = "Number of the first line, counted from 0")
+                    int from,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
         Wallet wallet = lookup.wallet(id);
         Payout payout = store.find(new TransferId(payoutId))
                 .filter(found -> found.wallet().equals(wallet.id()))
                 .orElseThrow(() ->
                         new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
-        int first = RequestReader.parameter(from, "from", 0, 0, Payout.MAX_LINES);
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        List<Transfer> lines = store.lines(payout.id(), first, size);
-        int next = first + lines.size();
+
+        List<Transfer> lines = store.lines(payout.id(), from, limit);
+        int next = from + lines.size();
         return new Views.PayoutPage(
                 view(payout),
-                first,
+                from,
                 lines.stream().map(line -> presenter.transfer(line, null)).toList(),
                 next < payout.lines() ? next : null);
     }
 
-    private Response accept(Wallet wallet, @Nullable String key, int account, List<PayoutReader.Line> lines) {
-        String name = RequestReader.idempotencyKey(key);
-        if (name == null) {
-            throw ProblemException.malformed(
-                    "a payout needs an Idempotency-Key: without one a repeated request pays twice");
-        }
-        Payouts.Accepted accepted = payouts.submit(reader.payout(wallet, account, lines, name, caller.actor()));
+    private Response accept(Wallet wallet, String key, int account, List<PayoutReader.Line> lines) {
+
+        Payouts.Accepted accepted = payouts.submit(reader.payout(wallet, account, lines, key, caller.actor()));
         return Response.accepted(view(accepted.payout()))
                 .header(
                         "Location",

@@ -9,6 +9,8 @@ import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
@@ -50,7 +52,7 @@ public class PolicyResource {
     @Operation(summary = "Returns the policy of a wallet")
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public PolicyViews.PolicyView get(@PathParam("id") String id) {
+    public PolicyViews.PolicyView getPolicy(@PathParam("id") String id) {
         return view(policies.find(lookup.wallet(id).id().value()).orElse(Policy.NONE));
     }
 
@@ -61,15 +63,11 @@ public class PolicyResource {
     @APIResponse(responseCode = "200", description = "The policy")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "permits-everybody")
-    public PolicyViews.PolicyView put(@PathParam("id") String id, PolicyViews.@Nullable PolicyView body) {
+    public PolicyViews.PolicyView putPolicy(@PathParam("id") String id, @NotNull @Valid PolicyViews.PolicyView body) {
         Wallet wallet = lookup.wallet(id);
-        PolicyViews.PolicyView request = RequestReader.body(body);
-        requireNoOpening(wallet, request.recipients());
-        Policy policy = new Policy(
-                atLeastZero(request.maxTransfer(), "maxTransfer"),
-                atLeastZero(request.maxDay(), "maxDay"),
-                atLeastZero(request.approvalAbove(), "approvalAbove"),
-                recipients(request.recipients()));
+        requireNoOpening(wallet, body.recipients());
+        Policy policy =
+                new Policy(body.maxTransfer(), body.maxDay(), body.approvalAbove(), recipients(body.recipients()));
         audit.order(
                 caller.actor(),
                 "policy-set",
@@ -98,10 +96,7 @@ public class PolicyResource {
         if (addresses == null) {
             return Set.of();
         }
-        if (addresses.size() > Policy.MAX_RECIPIENTS) {
-            throw ProblemException.malformed(
-                    "the field `recipients` may have at most " + Policy.MAX_RECIPIENTS + " addresses");
-        }
+
         Set<PublicKey> keys = new HashSet<>();
         for (String address : addresses) {
             keys.add(RequestReader.address(address, "recipients", presenter.prefix()));
@@ -115,13 +110,5 @@ public class PolicyResource {
                 policy.maxDay(),
                 policy.approvalAbove(),
                 policy.recipients().stream().map(presenter::address).sorted().toList());
-    }
-
-    private static @Nullable Long atLeastZero(@Nullable Long value, String field) {
-        if (value != null && value < 0) {
-            throw ProblemException.malformed(
-                    "the field `" + field + "` must not be below 0; leave it out for no limit");
-        }
-        return value;
     }
 }

@@ -1,13 +1,18 @@
 package dev.rensa.wallet.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.wallet.policy.Policy;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for policies and approvals. */
 final class PolicyViews {
+
+    private static final String NEGATIVE = "must not be below 0; leave it out for no limit";
 
     private PolicyViews() {}
 
@@ -22,16 +27,16 @@ final class PolicyViews {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PolicyView(
-            @Schema(minimum = "0", maximum = Requests.MOST, examples = "1000000000") @Nullable
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "1000000000") @Nullable
             Long maxTransfer,
 
-            @Schema(minimum = "0", maximum = Requests.MOST, examples = "10000000000") @Nullable
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "10000000000") @Nullable
             Long maxDay,
 
-            @Schema(minimum = "0", maximum = Requests.MOST, examples = "500000000") @Nullable
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "500000000") @Nullable
             Long approvalAbove,
 
-            @Schema(maxItems = Policy.MAX_RECIPIENTS) @Nullable
+            @Size(max = Policy.MAX_RECIPIENTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
             List<String> recipients) {}
 
     /**

@@ -4,7 +4,9 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.api.WalletInputs.AccountIndex;
+import dev.rensa.wallet.api.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -13,6 +15,7 @@ import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -32,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 @RolesAllowed("reader")
 @Tag(name = "received")
 public class ReceivedResource {
-
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 50;
 
     private final WalletLookup lookup;
     private final Nodes nodes;
@@ -57,20 +57,20 @@ public class ReceivedResource {
                     + " has the state `orphaned`. It is `mined` again when another block includes it.")
     @APIResponse(responseCode = "200", description = "A page")
     @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-payment")
-    public ReceivedViews.ReceivedPage list(
+    public ReceivedViews.ReceivedPage listReceived(
             @PathParam("id") String id,
-            @QueryParam("account") @Nullable String account,
-            @QueryParam("before") @Nullable String before,
-            @QueryParam("limit") @Nullable String limit) {
+            @QueryParam("account") @AccountIndex @Nullable Integer account,
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit) {
         Wallet wallet = lookup.wallet(id);
-        PublicKey key = account == null ? null : account(wallet, account).key();
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
+        PublicKey key =
+                account == null ? null : WalletLookup.account(wallet, account).key();
         BlockHash network = nodes.requireNetwork().hash();
         List<ReceivedPayment> page =
-                store.list(network, wallet.id(), key, before == null ? null : find(network, wallet, before), size);
+                store.list(network, wallet.id(), key, before == null ? null : find(network, wallet, before), limit);
         return new ReceivedViews.ReceivedPage(
                 page.stream().map(presenter::received).toList(),
-                page.size() < size ? null : page.getLast().id().toHex());
+                page.size() < limit ? null : page.getLast().id().toHex());
     }
 
     @GET
@@ -79,7 +79,8 @@ public class ReceivedResource {
     @Operation(summary = "Returns a received payment by transaction id, or a reward by block hash")
     @APIResponse(responseCode = "200", description = "The payment")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-payment")
-    public ReceivedViews.ReceivedView get(@PathParam("id") String id, @PathParam("paymentId") String paymentId) {
+    public ReceivedViews.ReceivedView getReceived(
+            @PathParam("id") String id, @PathParam("paymentId") String paymentId) {
         Wallet wallet = lookup.wallet(id);
         return presenter.received(find(nodes.requireNetwork().hash(), wallet, paymentId));
     }
@@ -90,12 +91,6 @@ public class ReceivedResource {
         } catch (IllegalArgumentException e) {
             throw unknown();
         }
-    }
-
-    private static Account account(Wallet wallet, String index) {
-        return wallet.account(RequestReader.parameter(index, "account", 0, 0, Wallet.MAX_ACCOUNTS))
-                .orElseThrow(() -> new ProblemException(
-                        WalletProblem.UNKNOWN_ACCOUNT, "this wallet has no account with this index"));
     }
 
     private static ProblemException unknown() {

@@ -17,29 +17,15 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and validates the fields of requests. */
+/** Reads the fields of payments. Their errors have codes of their own, and a payout reports them by line. */
 final class RequestReader {
-
-    private static final int MAX_KEY_LENGTH = 255;
 
     /** Longest decimal text that is looked at: 2⁶³ − 1 mon takes 20 characters. */
     private static final int MAX_COINS_LENGTH = 40;
 
-    /** This many digits fit in a long. */
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
-
     private RequestReader() {}
-
-    /** Returns the body, which is required. */
-    static <T> T body(@Nullable T body) {
-        if (body == null) {
-            throw ProblemException.malformed("the body is empty: send a JSON object");
-        }
-        return body;
-    }
 
     /**
      * The content of a payment.
@@ -106,8 +92,7 @@ final class RequestReader {
         long value = mon != null && hasMon ? integer(mon, "amount", Long.MIN_VALUE) : coins(coins);
         if (value <= 0) {
             throw new ProblemException(
-                    RejectionReason.AMOUNT_NOT_POSITIVE,
-                    "the amount must be at least 1 mon, got " + value + " mon");
+                    RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon, got " + value + " mon");
         }
         return Amount.ofMon(value);
     }
@@ -130,59 +115,6 @@ final class RequestReader {
             throw ProblemException.malformed("the field `account` must be the index of an account of this wallet");
         }
         return (int) value;
-    }
-
-    /** A key of 1 to 255 visible ASCII characters, or none. */
-    static @Nullable String idempotencyKey(@Nullable String key) {
-        if (key == null) {
-            return null;
-        }
-        boolean visible = key.chars().allMatch(character -> character > ' ' && character < 0x7f);
-        if (key.isEmpty() || key.length() > MAX_KEY_LENGTH || !visible) {
-            throw ProblemException.malformed(
-                    "an Idempotency-Key must have 1 to " + MAX_KEY_LENGTH + " visible ASCII characters without spaces");
-        }
-        return key;
-    }
-
-    /** A display name, without white space around it. */
-    static String label(@Nullable String label, String field, int most) {
-        String text = label == null ? "" : label.strip();
-        if (text.isEmpty() || text.length() > most || text.chars().anyMatch(Character::isISOControl)) {
-            throw ProblemException.malformed(
-                    "the field `" + field + "` must have 1 to " + most + " characters and no control characters");
-        }
-        return text;
-    }
-
-    /** A number in a query, between bounds. */
-    static int parameter(@Nullable String text, String name, int fallback, int least, int most) {
-        if (text == null) {
-            return fallback;
-        }
-        return (int) parameter(text, name, least, most);
-    }
-
-    /** A number in a path or query, between bounds that are not below 0. */
-    static long parameter(String text, String name, long least, long most) {
-        if (DIGITS.matcher(text).matches()) {
-            long value = Long.parseLong(text);
-            if (value >= least && value <= most) {
-                return value;
-            }
-        }
-        throw ProblemException.malformed("the parameter `" + name + "` must be an integer from " + least + " to " + most);
-    }
-
-    /** Parses a boolean query parameter. The default is false. */
-    static boolean flag(@Nullable String text, String name) {
-        if (text == null || text.equalsIgnoreCase("false")) {
-            return false;
-        }
-        if (text.equalsIgnoreCase("true")) {
-            return true;
-        }
-        throw ProblemException.malformed("the parameter `" + name + "` must be `true` or `false`");
     }
 
     /**
@@ -215,15 +147,13 @@ final class RequestReader {
             Memo.encode(text);
             return text;
         } catch (MalformedException e) {
-            throw new ProblemException(
-                    e.rejection().reason(), e.rejection().detail());
+            throw new ProblemException(e.rejection().reason(), e.rejection().detail());
         }
     }
 
     private static void requireSum(Amount amount, Amount fee) {
         if (amount.mon() > Long.MAX_VALUE - fee.mon()) {
-            throw new ProblemException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
+            throw new ProblemException(RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
     }
 
@@ -246,8 +176,7 @@ final class RequestReader {
         }
         if (node.longValue() < least) {
             throw new ProblemException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE,
-                    "the field `" + field + "` must not be below " + least);
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "the field `" + field + "` must not be below " + least);
         }
         return node.longValue();
     }

@@ -1,16 +1,23 @@
 package dev.rensa.wallet.api;
 
+import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.transaction.Memo;
+import dev.rensa.wallet.api.WalletInputs.DisplayName;
+import dev.rensa.wallet.api.WalletInputs.RequiredAddress;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletSecret;
 import dev.rensa.wallet.transfer.Payout;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Request bodies. Numbers are kept as written, so that error messages can be precise. */
+/** Request bodies. The numbers of a payment are kept as written, because a payout reports all wrong lines at once. */
 final class Requests {
 
     private Requests() {}
@@ -36,13 +43,8 @@ final class Requests {
      * @param addresses 1 to 1,000 addresses to watch, instead of all that
      */
     record NewWallet(
-            @Schema(
-                    required = true,
-                    minLength = 1,
-                    maxLength = Wallet.MAX_LABEL_LENGTH,
-                    pattern = ApiDescription.NAME,
-                    examples = "till 3")
-            @Nullable
+            @DisplayName
+            @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "till 3")
             String label,
 
             @Schema(maxLength = Mnemonic.MAX_TEXT_LENGTH) @Nullable
@@ -54,10 +56,10 @@ final class Requests {
             @Nullable
             Integer words,
 
-            @Schema(maxLength = WalletSecret.MAX_PASSPHRASE_LENGTH) @Nullable
+            @Size(max = WalletSecret.MAX_PASSPHRASE_LENGTH) @Nullable
             String passphrase,
 
-            @Schema(minItems = 1, maxItems = Wallet.MAX_ACCOUNTS) @Nullable
+            @Size(min = 1, max = Wallet.MAX_ACCOUNTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
             List<String> addresses) {
         @Override
         public String toString() {
@@ -79,9 +81,7 @@ final class Requests {
      */
     @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
     record NewTransfer(
-            @Schema(required = true, pattern = ApiDescription.ADDRESS, examples = ApiDescription.EXAMPLE_ADDRESS)
-            @Nullable
-            String recipient,
+            @RequiredAddress @Nullable String recipient,
 
             @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
             JsonNode amount,
@@ -141,9 +141,7 @@ final class Requests {
 
     /** Coins asked from the faucet; exactly one of {@code amount} and {@code coins}. */
     record NewDrip(
-            @Schema(required = true, pattern = ApiDescription.ADDRESS, examples = ApiDescription.EXAMPLE_ADDRESS)
-            @Nullable
-            String address,
+            @RequiredAddress @Nullable String address,
 
             @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
             JsonNode amount,

@@ -12,9 +12,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The search through older blocks for payments to newly added accounts. */
@@ -35,7 +34,7 @@ public class SearchResource {
     @GET
     @RolesAllowed("reader")
     @Operation(summary = "Returns the progress of the search through older blocks")
-    public ReceivedViews.SearchView get() {
+    public ReceivedViews.SearchView getSearch() {
         return view(nodes.requireNetwork().hash());
     }
 
@@ -46,12 +45,12 @@ public class SearchResource {
             description = "The search starts automatically after a mnemonic or addresses are imported. Start it "
                     + "after adding an account that was used elsewhere. Final payments that it finds are "
                     + "listed but cause no events.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = ReceivedViews.SearchView.class,
             responseCode = "202",
-            description = "The search has started",
-            content = @Content(schema = @Schema(implementation = ReceivedViews.SearchView.class)))
+            responseDescription = "The search has started")
     @APIResponse(responseCode = "503", description = "no-node")
-    public Response start() {
+    public Response startSearch() {
         BlockHash network = nodes.requireNetwork().hash();
         store.requestSearch(network);
         return Response.accepted(view(network)).build();

@@ -58,7 +58,7 @@ public class StatusResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
-    public Views.StatusView status() {
+    public Views.StatusView getStatus() {
         return new Views.StatusView(
                 nodes.network().isPresent() && !nodes.usable().isEmpty(),
                 nodes.network().map(presenter::network).orElse(null),

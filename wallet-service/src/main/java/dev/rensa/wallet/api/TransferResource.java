@@ -39,7 +39,7 @@ public class TransferResource {
     @Operation(summary = "Returns a transfer with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-transfer")
-    public Views.TransferView get(@PathParam("transferId") String transferId) {
+    public Views.TransferView getTransfer(@PathParam("transferId") String transferId) {
         Transfer transfer = find(store, transferId);
         return presenter.transfer(transfer, store.history(transfer.id()));
     }
@@ -49,6 +49,7 @@ public class TransferResource {
     }
 
     static ProblemException unknown() {
-        return new ProblemException(WalletProblem.UNKNOWN_TRANSFER, "no transfer has this id: see GET /wallets/{id}/transfers");
+        return new ProblemException(
+                WalletProblem.UNKNOWN_TRANSFER, "no transfer has this id: see GET /wallets/{id}/transfers");
     }
 }

@@ -8,6 +8,8 @@ import dev.rensa.wallet.key.WrongSecretException;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -21,7 +23,6 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** Locks and unlocks the vault, and changes its passphrase. */
 @Path("/vault")
@@ -45,7 +46,7 @@ public class VaultResource {
     @Consumes(MediaType.WILDCARD)
     @RolesAllowed("reader")
     @Operation(summary = "Returns the state of the vault")
-    public KeyViews.VaultView get() {
+    public KeyViews.VaultView getVault() {
         OptionalLong lockAt = vault.lockAtMillis();
         return new KeyViews.VaultView(
                 vault.isLocked(), vault.wantsPassphrase(), lockAt.isPresent() ? lockAt.getAsLong() : null);
@@ -58,10 +59,10 @@ public class VaultResource {
     @Operation(
             summary = "Locks the vault and wipes its keys from memory. No transfer is accepted or signed "
                     + "until it is unlocked")
-    public KeyViews.VaultView lock() {
+    public KeyViews.VaultView lockVault() {
         vault.lock();
         audit.add(caller.actor(), "vault-locked", "");
-        return get();
+        return getVault();
     }
 
     @POST
@@ -72,14 +73,10 @@ public class VaultResource {
     @APIResponse(responseCode = "403", description = "wrong-secret")
     @APIResponse(responseCode = "423", description = "locked: another request locked the vault meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
-    public KeyViews.VaultView unlock(KeyViews.@Nullable Unlock body) {
-        KeyViews.Unlock request = RequestReader.body(body);
-        Integer seconds = request.seconds();
-        if (seconds != null && (seconds < 1 || seconds > Vault.MAX_UNLOCK.toSeconds())) {
-            throw ProblemException.malformed(
-                    "the field `seconds` must be from 1 to " + Vault.MAX_UNLOCK.toSeconds() + ", or left out");
-        }
-        Optional<MasterSecret> given = optional(request.passphrase(), "passphrase");
+    public KeyViews.VaultView unlockVault(@NotNull @Valid KeyViews.Unlock body) {
+        Integer seconds = body.seconds();
+
+        Optional<MasterSecret> given = Optional.ofNullable(body.passphrase()).map(MasterSecret::ofPassphrase);
         requireEnough(given);
         traced("vault-unlocked", () -> {
             vault.unlock(given, seconds == null ? null : Duration.ofSeconds(seconds));
@@ -91,7 +88,7 @@ public class VaultResource {
             vault.lock();
             throw e;
         }
-        return get();
+        return getVault();
     }
 
     @POST
@@ -104,10 +101,9 @@ public class VaultResource {
     @APIResponse(responseCode = "403", description = "wrong-secret")
     @APIResponse(responseCode = "409", description = "changed-meanwhile")
     @APIResponse(responseCode = "429", description = "too-many-guesses")
-    public KeyViews.VaultView changePassphrase(KeyViews.@Nullable NewPassphrase body) {
-        KeyViews.NewPassphrase request = RequestReader.body(body);
-        Optional<MasterSecret> former = optional(request.former(), "former");
-        MasterSecret next = MasterSecret.ofPassphrase(required(request.passphrase()));
+    public KeyViews.VaultView changePassphrase(@NotNull @Valid KeyViews.NewPassphrase body) {
+        Optional<MasterSecret> former = Optional.ofNullable(body.former()).map(MasterSecret::ofPassphrase);
+        MasterSecret next = MasterSecret.ofPassphrase(body.passphrase());
         if (vault.wantsPassphrase() && former.isEmpty()) {
             throw ProblemException.malformed("the field `former` is missing: give the current passphrase");
         }
@@ -118,18 +114,7 @@ public class VaultResource {
                     WalletProblem.CHANGED_MEANWHILE,
                     "another request changed the passphrase at the same time: this change was not applied");
         }
-        return get();
-    }
-
-    /** A passphrase to seal with. */
-    static String required(@Nullable String passphrase) {
-        if (passphrase == null
-                || passphrase.length() < Vault.MIN_PASSPHRASE_LENGTH
-                || passphrase.length() > Vault.MAX_PASSPHRASE_LENGTH) {
-            throw ProblemException.malformed("the field `passphrase` must have " + Vault.MIN_PASSPHRASE_LENGTH + " to "
-                    + Vault.MAX_PASSPHRASE_LENGTH + " characters");
-        }
-        return passphrase;
+        return getVault();
     }
 
     /** Failed attempts are audited too. */
@@ -149,13 +134,5 @@ public class VaultResource {
         if (given.isEmpty() && !vault.opensByItself()) {
             throw ProblemException.malformed("the field `passphrase` is missing: this vault requires it");
         }
-    }
-
-    private static Optional<MasterSecret> optional(@Nullable String passphrase, String field) {
-        if (passphrase != null && passphrase.length() > Vault.MAX_PASSPHRASE_LENGTH) {
-            throw ProblemException.malformed(
-                    "the field `" + field + "` may have at most " + Vault.MAX_PASSPHRASE_LENGTH + " characters");
-        }
-        return Optional.ofNullable(passphrase).map(MasterSecret::ofPassphrase);
     }
 }

@@ -3,12 +3,10 @@ package dev.rensa.wallet.api;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.key.WalletSecret;
 import dev.rensa.wallet.key.Wallets;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /** Makes the kind of wallet that a request asks for. */
 final class WalletMaker {
@@ -28,7 +26,7 @@ final class WalletMaker {
         if (addresses != null) {
             return watch(label, request, addresses, alongside);
         }
-        char[] passphrase = passphrase(request.passphrase());
+        char[] passphrase = Objects.requireNonNullElse(request.passphrase(), "").toCharArray();
         try {
             return make(label, request, passphrase, alongside);
         } finally {
@@ -59,21 +57,11 @@ final class WalletMaker {
         if (request.mnemonic() != null || request.words() != null || request.passphrase() != null) {
             throw ProblemException.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
         }
-        if (addresses.isEmpty() || addresses.size() > Wallet.MAX_ACCOUNTS) {
-            throw ProblemException.malformed("the field `addresses` must have 1 to " + Wallet.MAX_ACCOUNTS + " addresses");
-        }
+
         List<PublicKey> keys = addresses.stream()
                 .map(address -> RequestReader.address(address, "addresses", presenter.prefix()))
                 .distinct()
                 .toList();
         return presenter.wallet(wallets.watch(label, keys, alongside), (String) null);
-    }
-
-    private static char[] passphrase(@Nullable String passphrase) {
-        if (passphrase != null && passphrase.length() > WalletSecret.MAX_PASSPHRASE_LENGTH) {
-            throw ProblemException.malformed(
-                    "the field `passphrase` may have at most " + WalletSecret.MAX_PASSPHRASE_LENGTH + " characters");
-        }
-        return passphrase == null ? new char[0] : passphrase.toCharArray();
     }
 }

@@ -2,6 +2,8 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.api.WalletInputs.AccountIndex;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.Wallets;
@@ -14,7 +16,12 @@ import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
@@ -25,11 +32,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** Wallets and their accounts. */
 @Path("/wallets")
@@ -37,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "wallets")
 public class WalletResource {
-
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 100;
 
     private final Wallets wallets;
     private final WalletLookup lookup;
@@ -75,28 +78,24 @@ public class WalletResource {
     @RolesAllowed("admin")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once")
-    @APIResponse(
-            responseCode = "201",
-            description = "The wallet",
-            content = @Content(schema = @Schema(implementation = Views.WalletView.class)))
+    @APIResponseSchema(value = Views.WalletView.class, responseCode = "201", responseDescription = "The wallet")
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
     @APIResponse(responseCode = "409", description = "wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response create(Requests.@Nullable NewWallet body) {
-        Requests.NewWallet request = RequestReader.body(body);
-        String label = RequestReader.label(request.label(), "label", Wallet.MAX_LABEL_LENGTH);
+    public Response createWallet(@NotNull @Valid Requests.NewWallet body) {
+        String label = body.label().strip();
         String actor = caller.actor();
-        boolean hasPast = request.mnemonic() != null || request.addresses() != null;
+        boolean hasPast = body.mnemonic() != null || body.addresses() != null;
         return created(maker.make(
                 label,
-                request,
+                body,
                 (wallet, write) -> audit.order(
                         actor,
                         "wallet-made",
                         (wallet.watchOnly() ? "watching wallet " : "wallet ") + wallet.id(),
                         () -> {
                             write.run();
-                            if (request.mnemonic() != null) {
+                            if (body.mnemonic() != null) {
                                 received.requestAccountSearch(wallet.id());
                             }
                             if (hasPast) {
@@ -111,13 +110,15 @@ public class WalletResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists wallets, oldest first")
-    public Views.WalletPage list(
-            @QueryParam("offset") @Nullable String offset, @QueryParam("limit") @Nullable String limit) {
-        return new Views.WalletPage(wallets
-                .list(
-                        RequestReader.parameter(offset, "offset", 0, 0, Integer.MAX_VALUE),
-                        RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE))
-                .stream()
+    public Views.WalletPage listWallets(
+            @QueryParam("offset")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(Integer.MAX_VALUE)
+                    @Schema(description = "Number of entries to skip")
+                    int offset,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+        return new Views.WalletPage(wallets.list(offset, limit).stream()
                 .map(wallet -> presenter.wallet(wallet, (String) null))
                 .toList());
     }
@@ -129,7 +130,7 @@ public class WalletResource {
     @Operation(summary = "Returns a wallet with its balance")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public Views.WalletView get(@PathParam("id") String id) {
+    public Views.WalletView getWallet(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         try {
             return presenter.wallet(
@@ -147,10 +148,9 @@ public class WalletResource {
     @Operation(summary = "Renames a wallet")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public Views.WalletView rename(@PathParam("id") String id, KeyViews.@Nullable NewLabel body) {
+    public Views.WalletView renameWallet(@PathParam("id") String id, @NotNull @Valid KeyViews.NewLabel body) {
         Wallet wallet = lookup.wallet(id);
-        wallets.rename(
-                wallet.id(), RequestReader.label(RequestReader.body(body).label(), "label", Wallet.MAX_LABEL_LENGTH));
+        wallets.rename(wallet.id(), body.label().strip());
         return presenter.wallet(lookup.wallet(id), (String) null);
     }
 
@@ -158,14 +158,11 @@ public class WalletResource {
     @RolesAllowed("spender")
     @Path("{id}/accounts")
     @Operation(summary = "Adds the wallet's next account")
-    @APIResponse(
-            responseCode = "201",
-            description = "The account",
-            content = @Content(schema = @Schema(implementation = Views.AccountView.class)))
+    @APIResponseSchema(value = Views.AccountView.class, responseCode = "201", responseDescription = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "too-many-accounts, watch-only or wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response addAccount(@PathParam("id") String id) {
+    public Response createAccount(@PathParam("id") String id) {
         Wallet wallet = lookup.wallet(id);
         if (wallet.accounts().size() >= Wallet.MAX_ACCOUNTS) {
             throw new ProblemException(
@@ -183,16 +180,15 @@ public class WalletResource {
     @APIResponse(responseCode = "200", description = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     public Views.AccountView renameAccount(
-            @PathParam("id") String id, @PathParam("index") String index, KeyViews.@Nullable NewLabel body) {
+            @PathParam("id") String id,
+            @PathParam("index") @AccountIndex int index,
+            @NotNull @Valid KeyViews.NewLabel body) {
         Wallet wallet = lookup.wallet(id);
-        int number = RequestReader.parameter(index, "index", 0, 0, Wallet.MAX_ACCOUNTS - 1);
-        WalletLookup.account(wallet, number);
-        wallets.rename(
-                wallet.id(),
-                number,
-                RequestReader.label(RequestReader.body(body).label(), "label", Wallet.MAX_LABEL_LENGTH));
+
+        WalletLookup.account(wallet, index);
+        wallets.rename(wallet.id(), index, body.label().strip());
         Wallet renamed = lookup.wallet(id);
-        return presenter.account(WalletLookup.account(renamed, number), renamed.watchOnly(), null);
+        return presenter.account(WalletLookup.account(renamed, index), renamed.watchOnly(), null);
     }
 
     private static Response created(Object entity) {

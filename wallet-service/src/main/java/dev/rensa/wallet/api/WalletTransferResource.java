@@ -1,5 +1,8 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.wallet.api.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.WalletInputs.RequestKey;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PreparedTransfer;
@@ -14,7 +17,9 @@ import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -29,6 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +45,8 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "transfers")
 public class WalletTransferResource {
 
-    /** Header that identifies a request, so that a repeated request is not paid again. */
-    static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-
     /** Header that marks a replayed response. */
     static final String REPLAYED = "Idempotency-Replayed";
-
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 50;
 
     private final TransferSubmitter transfers;
     private final TransferEditor editor;
@@ -92,14 +92,13 @@ public class WalletTransferResource {
                     + PolicyRefusalException.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
-    public Response create(
+    public Response createTransfer(
             @PathParam("id") String id,
-            @HeaderParam(IDEMPOTENCY_KEY) @Nullable String key,
-            Requests.@Nullable NewTransfer body) {
-        Requests.NewTransfer request = RequestReader.body(body);
-        Wallet wallet = lookup.payer(id, RequestReader.index(request.account()));
-        PreparedTransfer transfer = reader.transfer(wallet, request, RequestReader.idempotencyKey(key), caller.actor());
-        return switch (transfers.submit(transfer, () -> reader.json(request))) {
+            @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
+            @NotNull Requests.NewTransfer body) {
+        Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
+        PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
+        return switch (transfers.submit(transfer, () -> reader.json(body))) {
             case TransferSubmitter.Result.Accepted(Acceptance acceptance) -> accepted(acceptance, presenter);
             case TransferSubmitter.Result.NeedsApproval(Approval approval) ->
                 Response.accepted(ApprovalResource.view(approval, reader))
@@ -112,19 +111,18 @@ public class WalletTransferResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Lists a wallet's transfers on the current network, newest first")
-    public Views.TransferPage list(
+    public Views.TransferPage listTransfers(
             @PathParam("id") String id,
-            @QueryParam("before") @Nullable String before,
-            @QueryParam("limit") @Nullable String limit) {
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit) {
         Wallet wallet = lookup.wallet(id);
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
         List<Transfer> page = store.list(
-                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), size);
+                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), limit);
         return new Views.TransferPage(
                 page.stream()
                         .map(transfer -> presenter.transfer(transfer, null))
                         .toList(),
-                page.size() < size ? null : page.getLast().id().value());
+                page.size() < limit ? null : page.getLast().id().value());
     }
 
     @GET
@@ -134,7 +132,8 @@ public class WalletTransferResource {
     @Operation(summary = "Returns a transfer of a wallet with its audit log")
     @APIResponse(responseCode = "200", description = "The transfer")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-transfer")
-    public Views.TransferView get(@PathParam("id") String id, @PathParam("transferId") String transferId) {
+    public Views.TransferView getWalletTransfer(
+            @PathParam("id") String id, @PathParam("transferId") String transferId) {
         Transfer transfer = find(id, transferId);
         return presenter.transfer(transfer, store.history(transfer.id()));
     }
@@ -144,19 +143,18 @@ public class WalletTransferResource {
     @RolesAllowed("spender")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Offers a higher fee for a transfer that is not mined yet: it is paid once, with either fee")
-    @APIResponse(
+    @APIResponseSchema(
+            value = Views.TransferView.class,
             responseCode = "202",
-            description = "The updated transfer",
-            content = @Content(schema = @Schema(implementation = Views.TransferView.class)))
+            responseDescription = "The updated transfer")
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(
             responseCode = "422",
             description = "fee-not-raised, insufficient-funds, approval-needed, transfer-limit, day-limit")
     public Response raiseFee(
-            @PathParam("id") String id, @PathParam("transferId") String transferId, Requests.@Nullable NewFee body) {
-        Requests.NewFee request = RequestReader.body(body);
-        return changed(editor.raiseFee(find(id, transferId), RequestReader.fee(request), caller.actor()));
+            @PathParam("id") String id, @PathParam("transferId") String transferId, @NotNull Requests.NewFee body) {
+        return changed(editor.raiseFee(find(id, transferId), RequestReader.fee(body), caller.actor()));
     }
 
     @POST
@@ -167,13 +165,13 @@ public class WalletTransferResource {
             description = "A signed transfer is cancelled by a transaction with the same nonce and a higher fee. "
                     + "It then ends as replaced with the reason cancelled, unless it is mined first. Get the "
                     + "transfer to see the result.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = Views.TransferView.class,
             responseCode = "202",
-            description = "The updated transfer",
-            content = @Content(schema = @Schema(implementation = Views.TransferView.class)))
+            responseDescription = "The updated transfer")
     @APIResponse(responseCode = "409", description = "not-changeable or other-network")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response cancel(@PathParam("id") String id, @PathParam("transferId") String transferId) {
+    public Response cancelTransfer(@PathParam("id") String id, @PathParam("transferId") String transferId) {
         return changed(editor.cancel(find(id, transferId), caller.actor()));
     }
 

@@ -2,7 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.api.WalletInputs.PageLimit;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;
@@ -13,8 +13,14 @@ import dev.rensa.wallet.webhook.Webhook;
 import dev.rensa.wallet.webhook.Webhooks;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -29,9 +35,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +49,8 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "events")
 public class WebhookResource {
 
-    private static final int MAX_PAGE = 1000;
-    private static final int DEFAULT_PAGE = 100;
-
-    /** States of deliveries that can be asked for. */
-    static final Set<String> STATES = Set.of(Delivery.WAITING, Delivery.DEAD);
-
-    /** The largest number with 18 digits, which is the limit of the parser. */
-    static final long MAX_SEQUENCE = 999_999_999_999_999_999L;
+    /** The largest number with 18 digits. */
+    private static final long MAX_SEQUENCE = 999_999_999_999_999_999L;
 
     private final Webhooks webhooks;
     private final Dispatcher dispatcher;
@@ -83,21 +83,19 @@ public class WebhookResource {
             summary = "Creates a webhook for future events and returns its secret once",
             description = "Each request is signed as Standard Webhooks says: `webhook-id`, `webhook-timestamp` and"
                     + " `webhook-signature`. docs/api-wallet.md explains how to verify it.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = WebhookViews.WebhookView.class,
             responseCode = "201",
-            description = "The webhook with its secret",
-            content = @Content(schema = @Schema(implementation = WebhookViews.WebhookView.class)))
+            responseDescription = "The webhook with its secret")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "too-many-webhooks")
     @APIResponse(responseCode = "422", description = "host-not-allowed")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response create(WebhookViews.@Nullable NewWebhook body) {
-        WebhookViews.NewWebhook request = RequestReader.body(body);
-        String label = RequestReader.label(request.label(), "label", Wallet.MAX_LABEL_LENGTH);
-        URI url = url(request.url());
-        Set<NoticeType> types =
-                EventsResource.types(request.types() == null ? null : String.join(",", given(request.types())));
-        WalletId wallet = request.walletId() == null ? null : wallet(request.walletId());
+    public Response createWebhook(@NotNull @Valid WebhookViews.NewWebhook body) {
+        String label = body.label().strip();
+        URI url = url(body.url());
+        Set<NoticeType> types = EventsResource.types(body.types() == null ? null : String.join(",", body.types()));
+        WalletId wallet = body.walletId() == null ? null : wallet(body.walletId());
         String actor = caller.actor();
         Webhooks.Created created = webhooks.create(label, url, types, wallet, actor)
                 .orElseThrow(() -> new ProblemException(
@@ -115,7 +113,7 @@ public class WebhookResource {
 
     @GET
     @Operation(summary = "Lists webhooks with the result of their last attempt, oldest first")
-    public WebhookViews.WebhookList list() {
+    public WebhookViews.WebhookList listWebhooks() {
         return new WebhookViews.WebhookList(
                 webhooks.list().stream().map(webhook -> view(webhook, null)).toList());
     }
@@ -125,24 +123,25 @@ public class WebhookResource {
     @Operation(summary = "Lists the waiting deliveries of a webhook, or with `state` dead the failed ones")
     @APIResponse(responseCode = "200", description = "A page, lowest sequence first")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
-    public WebhookViews.DeliveryPage deliveries(
+    public WebhookViews.DeliveryPage listDeliveries(
             @PathParam("webhookId") String webhookId,
-            @QueryParam("state") @Nullable String state,
-            @QueryParam("after") @Nullable String after,
-            @QueryParam("limit") @Nullable String limit) {
-        String wanted = state == null ? Delivery.WAITING : state;
-        if (!STATES.contains(wanted)) {
-            throw ProblemException.malformed("the parameter `state` must be `waiting` or `dead`");
-        }
-        int size = RequestReader.parameter(limit, "limit", DEFAULT_PAGE, 1, MAX_PAGE);
-        List<Delivery> page = webhooks.deliveries(
-                find(webhookId),
-                wanted,
-                after == null ? 0 : RequestReader.parameter(after, "after", 0, MAX_SEQUENCE),
-                size);
+            @QueryParam("state")
+                    @DefaultValue(Delivery.WAITING)
+                    @Pattern(regexp = Delivery.DEAD + "|" + Delivery.WAITING)
+                    @Schema(description = "Filter by state; the default is `waiting`")
+                    String state,
+            @QueryParam("after")
+                    @DefaultValue("0")
+                    @Min(0)
+                    @Max(MAX_SEQUENCE)
+                    @Schema(description = "`next` of the previous page")
+                    long after,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+
+        List<Delivery> page = webhooks.deliveries(find(webhookId), state, after, limit);
         return new WebhookViews.DeliveryPage(
                 page.stream().map(WebhookViews.DeliveryView::of).toList(),
-                page.size() < size ? null : page.getLast().sequence());
+                page.size() < limit ? null : page.getLast().sequence());
     }
 
     @POST
@@ -151,7 +150,7 @@ public class WebhookResource {
     @APIResponse(responseCode = "200", description = "The result of the delivery")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
     @APIResponse(responseCode = "423", description = "locked")
-    public WebhookViews.TestView test(@PathParam("webhookId") String webhookId) {
+    public WebhookViews.TestView testWebhook(@PathParam("webhookId") String webhookId) {
         String result = dispatcher.test(find(webhookId), bodies.test(clock.millis()));
         return new WebhookViews.TestView(result.equals(Webhook.Attempt.TAKEN), result);
     }
@@ -161,7 +160,7 @@ public class WebhookResource {
     @Operation(summary = "Retries all failed deliveries, starting with the first interval")
     @APIResponse(responseCode = "200", description = "The number of deliveries to retry")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
-    public WebhookViews.RevivedView retry(@PathParam("webhookId") String webhookId) {
+    public WebhookViews.RevivedView retryDeliveries(@PathParam("webhookId") String webhookId) {
         int revived = webhooks.revive(find(webhookId));
         audit.add(caller.actor(), "webhook-retried", "webhook " + webhookId + ", " + revived + " deliveries");
         return new WebhookViews.RevivedView(revived);
@@ -172,7 +171,7 @@ public class WebhookResource {
     @Operation(summary = "Removes a webhook and its waiting deliveries")
     @APIResponse(responseCode = "204", description = "The webhook was removed")
     @APIResponse(responseCode = "404", description = "unknown-webhook")
-    public Response remove(@PathParam("webhookId") String webhookId) {
+    public Response deleteWebhook(@PathParam("webhookId") String webhookId) {
         if (!webhooks.remove(webhookId)) {
             throw unknown();
         }
@@ -222,14 +221,6 @@ public class WebhookResource {
     private static ProblemException malformedUrl() {
         return ProblemException.malformed("the field `url` must be an http or https URL of at most "
                 + Webhook.MAX_URL_LENGTH + " ASCII characters, without a user, such as https://shop.example/rensa");
-    }
-
-    private static List<String> given(List<String> types) {
-        // An empty name would be dropped, and an empty list selects every type.
-        if (types.stream().anyMatch(type -> type == null || type.isBlank())) {
-            throw ProblemException.malformed("the field `types` must be a list of event types");
-        }
-        return types;
     }
 
     private WebhookViews.WebhookView view(Webhook webhook, @Nullable String secret) {

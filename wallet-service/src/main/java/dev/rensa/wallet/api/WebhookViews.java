@@ -1,9 +1,13 @@
 package dev.rensa.wallet.api;
 
+import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.api.WalletInputs.DisplayName;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Webhook;
+import jakarta.validation.constraints.NotBlank;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +27,7 @@ final class WebhookViews {
      * @param walletId sends only the events of this wallet
      */
     record NewWebhook(
-            @Schema(
-                    required = true,
-                    minLength = 1,
-                    maxLength = Wallet.MAX_LABEL_LENGTH,
-                    pattern = ApiDescription.NAME,
-                    examples = "shop")
-            @Nullable
+            @DisplayName @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "shop")
             String label,
 
             @Schema(
@@ -41,7 +39,7 @@ final class WebhookViews {
             String url,
 
             @Schema(examples = "[\"received.final\",\"transfer.final\",\"transfer.failed\"]") @Nullable
-            List<String> types,
+            List<@NotBlank(message = "must not contain an empty name") String> types,
 
             @Nullable String walletId) {}
 

@@ -11,9 +11,6 @@ import dev.rensa.protocol.crypto.PublicKey;
  */
 public record Contact(String name, PublicKey key, String note, long createdAtMillis) {
 
-    /** Longest name in characters. */
-    public static final int MAX_NAME_LENGTH = 100;
-
     /** Longest note in characters. */
     public static final int MAX_NOTE_LENGTH = 500;
 

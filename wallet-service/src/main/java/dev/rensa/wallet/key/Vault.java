@@ -24,7 +24,7 @@ public final class Vault {
     public static final int MAX_PASSPHRASE_LENGTH = 1024;
 
     /** Longest timed unlock. */
-    public static final Duration MAX_UNLOCK = Duration.ofDays(1);
+    public static final int MAX_UNLOCK_SECONDS = 86_400;
 
     /** Argon2id's memory and passes are RFC 9106's second recommendation, with one lane instead of four. */
     static final int ARGON2_MEMORY_KIB = 64 * 1024;

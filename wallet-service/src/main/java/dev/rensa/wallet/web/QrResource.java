@@ -3,6 +3,7 @@ package dev.rensa.wallet.web;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.wallet.api.Presenter;
 import jakarta.annotation.security.PermitAll;
@@ -13,6 +14,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -41,7 +43,10 @@ public class QrResource {
     @Operation(summary = "Returns any address of this network as a QR code")
     @APIResponse(responseCode = "200", description = "The code")
     @APIResponse(responseCode = "400", description = "invalid-address")
-    public Response draw(@PathParam("address") String text) {
+    public Response getAddressCode(
+            @PathParam("address")
+                    @Schema(description = "An address of this network", minLength = 1, pattern = TextFormats.ADDRESS)
+                    String text) {
         try {
             Address address = Address.parse(text, presenter.prefix());
             return Response.ok(QrCode.svg(address.toString()), SVG)

@@ -1,9 +1,7 @@
 package dev.rensa.wallet.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.policy.Approval;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -15,7 +13,7 @@ class ApprovalNameTest {
         String name = approval(null).transferKey();
 
         assertThat(name).contains("4711");
-        assertThatThrownBy(() -> RequestReader.idempotencyKey(name)).isInstanceOf(ProblemException.class);
+        assertThat(name).doesNotMatch(WalletInputs.KEY_PATTERN);
     }
 
     @Test

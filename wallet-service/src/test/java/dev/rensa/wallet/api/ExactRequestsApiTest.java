@@ -58,13 +58,13 @@ class ExactRequestsApiTest {
     @CsvSource({
         "/wallets?limit=, `limit` is empty",
         "/wallets?limit=5&limit=10, `limit` is given 2 times",
-        "/wallets?limit=1e1, `limit` must be an integer",
-        "/wallets?limit=%EF%BC%95, `limit` must be an integer",
-        "/wallets?offset=-1, `offset` must be an integer",
+        "/wallets?limit=1e1, `limit` must be a whole number from",
+        "/wallets?limit=%EF%BC%95, `limit` must be a whole number from",
+        "/wallets?offset=-1, `offset` must be a whole number from",
         "/approvals?state=, `state` is empty",
         "/approvals?state=Approved, `state` must be",
-        "/audit?limit=0, `limit` must be an integer",
-        "/wallets/{id}/transfers?limit=x, `limit` must be an integer",
+        "/audit?limit=0, `limit` must be a whole number from",
+        "/wallets/{id}/transfers?limit=x, `limit` must be a whole number from",
         "/wallets/{id}/payouts?limit=%20, `limit` is empty",
         "/wallets/{id}/received?account=, `account` is empty",
         "/events?types=, `types` is empty"
