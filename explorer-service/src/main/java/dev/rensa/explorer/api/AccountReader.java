@@ -53,7 +53,7 @@ public class AccountReader {
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         long before = after == null ? AccountHistory.END : place(after);
         AccountHistory.Page page = history.page(key, before, PAGE);
-        Views views = new Views(cursor);
+        ChainViews views = new ChainViews(cursor);
         return new AccountHistoryInfo(
                 page.entries().stream().map(entry -> entry(entry, key, views)).toList(),
                 page.entries().size() < PAGE ? null : Long.toString(page.last()));
@@ -79,7 +79,7 @@ public class AccountReader {
         return Long.parseLong(after);
     }
 
-    private static EntryInfo entry(AccountEntry entry, PublicKey key, Views views) {
+    private static EntryInfo entry(AccountEntry entry, PublicKey key, ChainViews views) {
         return new EntryInfo(
                 kind(entry, key),
                 entry.height(),

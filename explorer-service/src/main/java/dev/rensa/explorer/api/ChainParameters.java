@@ -37,7 +37,7 @@ public class ChainParameters implements ParamConverterProvider {
     /** A position in a block. */
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(minimum = "0", maximum = "999999999")
-    @interface Position {}
+    @interface BlockPosition {}
 
     @Override
     public <T> @Nullable ParamConverter<T> getConverter(Class<T> type, Type generic, Annotation[] annotations) {
@@ -45,7 +45,7 @@ public class ChainParameters implements ParamConverterProvider {
             if (annotation instanceof HexHash) {
                 return new TextConverter<>(type == BlockHash.class ? Inputs::blockHash : Inputs::transactionId);
             }
-            if (annotation instanceof Height || annotation instanceof Position) {
+            if (annotation instanceof Height || annotation instanceof BlockPosition) {
                 return new TextConverter<>(annotation instanceof Height ? Inputs::height : Inputs::position);
             }
         }

@@ -108,19 +108,19 @@ public class ChainReader {
     }
 
     private List<BlockInfo> page(IndexCursor cursor, long start, int limit) {
-        Views views = new Views(cursor);
+        ChainViews views = new ChainViews(cursor);
         return queries.blocksDown(start, limit).stream().map(views::block).toList();
     }
 
     /** The canonical block at a height. */
     public BlockInfo blockAt(long height) {
         IndexCursor cursor = cursor();
-        return queries.blockAt(height).map(new Views(cursor)::block).orElseThrow(() -> aboveTip(height, cursor));
+        return queries.blockAt(height).map(new ChainViews(cursor)::block).orElseThrow(() -> aboveTip(height, cursor));
     }
 
     /** A block on the canonical chain, or a recent one on any branch. */
     public BlockInfo block(BlockHash hash) {
-        Views views = new Views(cursor());
+        ChainViews views = new ChainViews(cursor());
         return queries.block(hash)
                 .map(views::block)
                 .or(() -> strayPlace(hash).map(place -> views.strayBlock(strayBlock(hash), place)))
@@ -129,7 +129,7 @@ public class ChainReader {
 
     /** A page of a block's transactions in their order, from a position on. */
     public List<TransactionInfo> transactionsIn(BlockHash hash, int start) {
-        Views views = new Views(cursor());
+        ChainViews views = new ChainViews(cursor());
         Optional<IndexedBlock> indexed = queries.block(hash);
         if (indexed.isPresent()) {
             requireWithin(start, indexed.get().transactionCount());
@@ -150,7 +150,7 @@ public class ChainReader {
 
     /** The transactions mined last, newest first. */
     public List<TransactionInfo> latestTransactions(int limit) {
-        Views views = new Views(cursor());
+        ChainViews views = new ChainViews(cursor());
         return queries.latestTransactions(limit).stream()
                 .map(views::transaction)
                 .toList();
@@ -158,10 +158,10 @@ public class ChainReader {
 
     /** A transaction on the canonical chain, or in a node's mempool. */
     public TransactionInfo transaction(TransactionId id) {
-        Views views = new Views(cursor());
+        ChainViews views = new ChainViews(cursor());
         return queries.transaction(id)
                 .map(views::transaction)
-                .or(() -> nodes.transaction(id).map(Views::told))
+                .or(() -> nodes.transaction(id).map(ChainViews::told))
                 .orElseThrow(() -> unknownTransaction(id));
     }
 
@@ -169,7 +169,7 @@ public class ChainReader {
     public AccountInfo account(String address) {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        return new Views(cursor).account(queries.account(key).orElseGet(() -> IndexedAccount.untouched(key)));
+        return new ChainViews(cursor).account(queries.account(key).orElseGet(() -> IndexedAccount.untouched(key)));
     }
 
     /**
@@ -181,7 +181,7 @@ public class ChainReader {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         IndexedTransaction after = lastSeen == null ? null : lastOf(key, lastSeen);
-        Views views = new Views(cursor);
+        ChainViews views = new ChainViews(cursor);
         return queries.transactionsOf(key, after, TRANSACTIONS_PAGE).stream()
                 .map(views::transaction)
                 .toList();

@@ -1,8 +1,8 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.ChainParameters.BlockPosition;
 import dev.rensa.explorer.api.ChainParameters.Height;
 import dev.rensa.explorer.api.ChainParameters.HexHash;
-import dev.rensa.explorer.api.ChainParameters.Position;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -102,7 +102,7 @@ public class ChainResource {
     @APIResponseSchema(TransactionInfo[].class)
     public Response listBlockTransactionsFrom(
             @PathParam("hash") @HexHash BlockHash hash,
-            @PathParam("start") @Position int start,
+            @PathParam("start") @BlockPosition int start,
             @Context Request request) {
         return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, start));
     }

@@ -62,9 +62,9 @@ public class EventsResource {
                                                 LiveNetwork.TipEvent.class,
                                                 ReorganisationInfo.class,
                                                 AgreementInfo.class,
-                                                LiveNetwork.NodeEvent.class,
+                                                LiveNetwork.NodeChangeEvent.class,
                                                 PropagationEvents.ArrivalEvent.class,
-                                                PropagationEvents.TransactionEvent.class,
+                                                PropagationEvents.TransactionSeenEvent.class,
                                                 LiveEvents.Gap.class
                                             })))
     @ResponseHeader(name = "X-Accel-Buffering", value = "no")

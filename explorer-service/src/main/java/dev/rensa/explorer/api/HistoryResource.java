@@ -34,7 +34,7 @@ public class HistoryResource {
      */
     @GET
     @Path("reorganisations")
-    public ReorganisationInfo.Page listReorganisations(
+    public ReorganisationInfo.ReorganisationPage listReorganisations(
             @QueryParam("after") @Schema(pattern = ReorganisationReader.CURSOR) @Nullable String after,
             @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(100) int limit) {
         return reorganisations.page(after, limit);

@@ -15,6 +15,7 @@ import dev.rensa.explorer.tree.TreeListener;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what is seen of the network into events of the explorer's own stream. */
@@ -70,7 +71,8 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
      * @param trouble why it cannot be reached
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record NodeEvent(
+    @Schema(name = "NodeEvent")
+    public record NodeChangeEvent(
             String node, String url, String state, @Nullable String trouble) {}
 
     /** The index has another tip. */
@@ -122,7 +124,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
         String change = change(now, previous);
         if (change != null) {
-            tell("node", new NodeEvent(now.identity(), now.url().toString(), change, null));
+            tell("node", new NodeChangeEvent(now.identity(), now.url().toString(), change, null));
         }
         Report report = now.reported();
         boolean ours = directory
@@ -162,7 +164,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     @Override
     public void lost(NodeView node) {
         heads.remove(node.identity());
-        tell("node", new NodeEvent(node.identity(), node.url().toString(), "lost", node.trouble()));
+        tell("node", new NodeChangeEvent(node.identity(), node.url().toString(), "lost", node.trouble()));
     }
 
     /** A node left a branch. */

@@ -140,7 +140,7 @@ public class NetworkReader {
                                 report.status().mempoolTransactions(),
                                 report.status().mempoolBytes()))
                         .toList(),
-                page.transactions().stream().map(Views::told).toList());
+                page.transactions().stream().map(ChainViews::told).toList());
     }
 
     /** Returns fee estimates. */

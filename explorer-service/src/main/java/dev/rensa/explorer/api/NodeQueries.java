@@ -82,7 +82,7 @@ public class NodeQueries {
     List<TransactionInfo> waitingIfKnown() {
         return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
                 .flatMap(answer -> answer.value().transactions().stream())
-                .map(Views::told)
+                .map(ChainViews::told)
                 .toList();
     }
 
@@ -99,7 +99,7 @@ public class NodeQueries {
 
     private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
         return answer.orElseThrow(NodeQueries::nobody).value().transactions().stream()
-                .map(Views::told)
+                .map(ChainViews::told)
                 .toList();
     }
 
@@ -144,7 +144,8 @@ public class NodeQueries {
 
     private static ProblemException nobody() {
         return new ProblemException(
-                ExplorerProblem.NO_NODE_ANSWERS, "This call needs a node, and no node can be reached; /api/nodes says why.");
+                ExplorerProblem.NO_NODE_ANSWERS,
+                "This call needs a node, and no node can be reached; /api/nodes says why.");
     }
 
     private <T> Optional<Answer<T>> firstAnswer(Question<T> question) {

@@ -7,6 +7,7 @@ import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the propagation of blocks and transactions between nodes to subscribers. */
@@ -36,7 +37,8 @@ public final class PropagationEvents implements ObservationListener {
      *
      * @param state as in its passport
      */
-    public record TransactionEvent(String node, String id, String state, long timeMillis) {}
+    @Schema(name = "TransactionEvent")
+    public record TransactionSeenEvent(String node, String id, String state, long timeMillis) {}
 
     @Override
     public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
@@ -78,7 +80,7 @@ public final class PropagationEvents implements ObservationListener {
         if (isKey(event.id()) && isState(event.state()) && shown.isShown(event.id())) {
             events.flash(
                     "transaction",
-                    new TransactionEvent(
+                    new TransactionSeenEvent(
                             node.identity(), event.id(), event.state(), event.timeMillis() - node.clockOffsetMillis()));
         }
     }

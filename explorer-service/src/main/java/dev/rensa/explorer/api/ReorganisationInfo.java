@@ -3,6 +3,7 @@ package dev.rensa.explorer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.explorer.tree.Reorganisation;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,8 @@ public record ReorganisationInfo(
      * @param next {@code after} of the next page; absent on the last one
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Page(
+    @Schema(name = "Page")
+    public record ReorganisationPage(
             List<ReorganisationInfo> reorganisations,
             @Nullable String next) {}
 

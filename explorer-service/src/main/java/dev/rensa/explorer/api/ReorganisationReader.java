@@ -29,7 +29,7 @@ public class ReorganisationReader {
      * @param after {@code next} of the previous page
      * @param limit 1 to 100
      */
-    public ReorganisationInfo.Page page(@Nullable String after, int limit) {
+    public ReorganisationInfo.ReorganisationPage page(@Nullable String after, int limit) {
         long time = Long.MAX_VALUE;
         String node = "";
         if (after != null) {
@@ -45,7 +45,7 @@ public class ReorganisationReader {
         String next = found.size() < limit
                 ? null
                 : found.getLast().timeMillis() + "-" + found.getLast().nodeKey();
-        return new ReorganisationInfo.Page(
+        return new ReorganisationInfo.ReorganisationPage(
                 found.stream().map(ReorganisationInfo::of).toList(), next);
     }
 }

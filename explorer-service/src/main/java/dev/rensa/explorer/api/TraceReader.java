@@ -82,7 +82,7 @@ public class TraceReader {
             if (position >= 0) {
                 Transaction lost = block.transactions().get(position);
                 return new TransactionTrace(
-                        new Views(chain.cursor()).strayTransaction(lost, block, position),
+                        new ChainViews(chain.cursor()).strayTransaction(lost, block, position),
                         passport,
                         true,
                         minedInsteadOf(lost).or(() -> successor).orElse(null));

@@ -42,7 +42,10 @@ final class Pages {
             Ages age);
 
     static native TemplateInstance tree(
-            AgreementInfo agreement, ChainPicture picture, ReorganisationInfo.Page reorganisations, Ages age);
+            AgreementInfo agreement,
+            ChainPicture picture,
+            ReorganisationInfo.ReorganisationPage reorganisations,
+            Ages age);
 
     static native TemplateInstance mempool(NextBlock next, FeesView fees, Ages age);
 

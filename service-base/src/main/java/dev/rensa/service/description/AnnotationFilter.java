@@ -13,7 +13,7 @@ import org.jboss.jandex.IndexView;
 public final class AnnotationFilter implements OASFilter {
     static final int BEFORE_OTHERS = 100;
 
-    private static final String SCHEMA = "org.eclipse.microprofile.openapi.annotations.media.Schema";
+    static final String SCHEMA = "org.eclipse.microprofile.openapi.annotations.media.Schema";
 
     private final IndexView index;
 

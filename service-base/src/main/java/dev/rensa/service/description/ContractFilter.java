@@ -59,7 +59,7 @@ public final class ContractFilter implements OASFilter {
     public ContractFilter(IndexView index) {
         this.records = index.getKnownClasses().stream()
                 .filter(type -> type.isRecord() && type.name().toString().startsWith(OURS))
-                .collect(Collectors.groupingBy(ContractFilter::simpleName));
+                .collect(Collectors.groupingBy(ContractFilter::schemaName));
     }
 
     @Override
@@ -243,8 +243,9 @@ public final class ContractFilter implements OASFilter {
         return OASFactory.createSchema().addType(Schema.SchemaType.STRING).description(description);
     }
 
-    private static String simpleName(ClassInfo type) {
-        String name = type.name().withoutPackagePrefix();
-        return name.substring(name.lastIndexOf('$') + 1);
+    private static String schemaName(ClassInfo type) {
+        AnnotationInstance schema = type.declaredAnnotation(AnnotationFilter.SCHEMA);
+        AnnotationValue name = schema == null ? null : schema.value("name");
+        return name == null ? type.simpleName() : name.asString();
     }
 }

@@ -19,7 +19,7 @@ final class EventViews {
     record GapView() {}
 
     /** An event of any kind. {@code type} names the kind and the new state. */
-    sealed interface Told permits StepView, ReceivedStepView, DivergenceView {
+    sealed interface WalletEvent permits TransferStepView, ReceivedStepView, DivergenceView {
         String type();
 
         long atMillis();
@@ -57,7 +57,7 @@ final class EventViews {
             long height,
             String block,
             long blockAtMillis)
-            implements Told {}
+            implements WalletEvent {}
 
     /**
      * An immutable event of a transfer. {@code GET /transfers/{id}} returns the current state.
@@ -68,7 +68,8 @@ final class EventViews {
      * @param cause a sentence of the audit log
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record StepView(
+    @Schema(name = "StepView")
+    record TransferStepView(
             @Schema(examples = "4711") long sequence,
             @Schema(examples = "transfer.final") String type,
             String transferId,
@@ -88,7 +89,7 @@ final class EventViews {
             long atMillis,
             String actor,
             String cause)
-            implements Told {}
+            implements WalletEvent {}
 
     /**
      * A disagreement between the chain and the wallet's database.
@@ -107,7 +108,7 @@ final class EventViews {
             String block,
             String detail,
             long atMillis)
-            implements Told {
+            implements WalletEvent {
 
         static DivergenceView of(DivergenceNotice notice) {
             Divergence divergence = notice.divergence();

@@ -76,7 +76,7 @@ public class EventsResource {
                             schema =
                                     @Schema(
                                             anyOf = {
-                                                EventViews.StepView.class,
+                                                EventViews.TransferStepView.class,
                                                 EventViews.ReceivedStepView.class,
                                                 EventViews.DivergenceView.class,
                                                 EventViews.GapView.class
@@ -136,7 +136,7 @@ public class EventsResource {
                 ? event.comment("events follow").build()
                 : event.name(name(line.notice()))
                         .mediaType(MediaType.APPLICATION_JSON_TYPE)
-                        .data(EventViews.Told.class, presenter.step(line.notice()))
+                        .data(EventViews.WalletEvent.class, presenter.step(line.notice()))
                         .build();
     }
 

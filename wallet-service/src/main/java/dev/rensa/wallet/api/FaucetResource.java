@@ -57,13 +57,13 @@ public class FaucetResource {
     @APIResponse(responseCode = "429", description = "faucet-client-limit or faucet-recipient-limit")
     public Response requestCoins(
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
-            @NotNull Requests.NewDrip body) {
+            @NotNull RequestBodies.NewDrip body) {
         String prefix = nodes.requireNetwork().addressPrefix();
         Wallet wallet = faucet.requireWallet();
         PublicKey recipient = RequestReader.address(body.address(), "address", prefix);
         Amount amount = RequestReader.amount(body.amount(), body.coins());
 
-        Requests.NewTransfer drip = Requests.NewTransfer.of(body.address(), body.amount(), body.coins());
+        RequestBodies.NewTransfer drip = RequestBodies.NewTransfer.of(body.address(), body.amount(), body.coins());
         String client = caller.actor();
         return WalletTransferResource.accepted(
                 faucet.send(client, recipient, amount, key, () -> reader.transfer(wallet, drip, key, client)),

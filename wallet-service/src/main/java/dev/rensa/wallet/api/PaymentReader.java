@@ -46,7 +46,7 @@ public final class PaymentReader {
         this.validBlocks = validBlocks;
     }
 
-    PreparedTransfer transfer(Wallet wallet, Requests.NewTransfer body, @Nullable String key, String actor) {
+    PreparedTransfer transfer(Wallet wallet, RequestBodies.NewTransfer body, @Nullable String key, String actor) {
         return transfer(wallet, body, key, actor, null);
     }
 
@@ -56,7 +56,11 @@ public final class PaymentReader {
     }
 
     private PreparedTransfer transfer(
-            Wallet wallet, Requests.NewTransfer body, @Nullable String key, String actor, @Nullable String approval) {
+            Wallet wallet,
+            RequestBodies.NewTransfer body,
+            @Nullable String key,
+            String actor,
+            @Nullable String approval) {
         WalletLookup.requireKeys(wallet);
         Network network = nodes.requireNetwork();
         int index = RequestReader.index(body.account());
@@ -83,16 +87,16 @@ public final class PaymentReader {
     }
 
     /** Returns the request that an approval stores. */
-    Requests.NewTransfer body(Approval approval) {
+    RequestBodies.NewTransfer body(Approval approval) {
         try {
-            return json.readValue(approval.request(), Requests.NewTransfer.class);
+            return json.readValue(approval.request(), RequestBodies.NewTransfer.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the request of approval " + approval.id() + " cannot be read", e);
         }
     }
 
     /** Returns a request in the form that an approval stores. */
-    String json(Requests.NewTransfer body) {
+    String json(RequestBodies.NewTransfer body) {
         try {
             return json.writeValueAsString(body);
         } catch (JsonProcessingException e) {
@@ -100,7 +104,7 @@ public final class PaymentReader {
         }
     }
 
-    private Order order(Requests.NewTransfer body, Network network, AccountView sender) {
+    private Order order(RequestBodies.NewTransfer body, Network network, AccountView sender) {
         return RequestReader.order(body, network, this::fee, () -> sender.height() + validBlocks);
     }
 

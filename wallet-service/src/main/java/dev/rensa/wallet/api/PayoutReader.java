@@ -43,15 +43,15 @@ final class PayoutReader {
      * @param problem why it cannot be read, if so
      */
     record Line(
-            Requests.NewTransfer transfer,
+            RequestBodies.NewTransfer transfer,
             long textLine,
             @Nullable String problem) {
-        static Line of(Requests.NewTransfer transfer) {
+        static Line of(RequestBodies.NewTransfer transfer) {
             return new Line(transfer, 0, null);
         }
 
         private static Line wrong(long textLine, String problem) {
-            return new Line(Requests.NewTransfer.of(null, null, null), textLine, problem);
+            return new Line(RequestBodies.NewTransfer.of(null, null, null), textLine, problem);
         }
     }
 
@@ -82,7 +82,7 @@ final class PayoutReader {
     }
 
     /** Checks every line before any is accepted. */
-    static List<Order> orders(List<Line> lines, Function<Requests.NewTransfer, Order> reader) {
+    static List<Order> orders(List<Line> lines, Function<RequestBodies.NewTransfer, Order> reader) {
         if (lines.isEmpty()) {
             throw ProblemException.malformed("the payout has no lines");
         }
@@ -136,7 +136,7 @@ final class PayoutReader {
         try {
             WrittenAmount amount = amount(sheet, row, symbol);
             WrittenAmount fee = sheet.amount(row, Columns.FEE, symbol);
-            Requests.NewTransfer transfer = Requests.NewTransfer.of(
+            RequestBodies.NewTransfer transfer = RequestBodies.NewTransfer.of(
                     recipient == null ? null : AROUND.matcher(recipient).replaceAll(""),
                     amount == null || amount.inCoins() ? null : mon(amount),
                     amount != null && amount.inCoins() ? JsonNodeFactory.instance.textNode(amount.number()) : null,

@@ -100,8 +100,8 @@ public class PayoutResource {
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
-            @NotNull Requests.NewPayout body) {
-        List<Requests.@Nullable NewTransfer> lines = body.lines() == null ? List.of() : body.lines();
+            @NotNull RequestBodies.NewPayout body) {
+        List<RequestBodies.@Nullable NewTransfer> lines = body.lines() == null ? List.of() : body.lines();
         if (lines.stream()
                 .anyMatch(line -> line == null
                         || RequestReader.isGiven(line.account())

@@ -27,13 +27,15 @@ final class PolicyViews {
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PolicyView(
-            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "1000000000") @Nullable
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = RequestBodies.MOST, examples = "1000000000") @Nullable
             Long maxTransfer,
 
-            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "10000000000") @Nullable
+            @Min(value = 0, message = NEGATIVE)
+            @Schema(maximum = RequestBodies.MOST, examples = "10000000000")
+            @Nullable
             Long maxDay,
 
-            @Min(value = 0, message = NEGATIVE) @Schema(maximum = Requests.MOST, examples = "500000000") @Nullable
+            @Min(value = 0, message = NEGATIVE) @Schema(maximum = RequestBodies.MOST, examples = "500000000") @Nullable
             Long approvalAbove,
 
             @Size(max = Policy.MAX_RECIPIENTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
@@ -53,7 +55,7 @@ final class PolicyViews {
             String network,
             String walletId,
             String state,
-            Requests.NewTransfer transfer,
+            RequestBodies.NewTransfer transfer,
             String requestedBy,
             long createdAtMillis,
             @Nullable String decidedBy,

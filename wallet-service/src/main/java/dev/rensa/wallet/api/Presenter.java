@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -76,8 +77,8 @@ public final class Presenter {
     }
 
     /** A wallet with what a node says of each of its accounts, in their order. */
-    Views.WalletView wallet(Wallet wallet, List<dev.rensa.protocol.api.AccountView> seen) {
-        List<Views.AccountView> accounts = new java.util.ArrayList<>();
+    Views.WalletView wallet(Wallet wallet, List<AccountView> seen) {
+        List<Views.WalletAccountView> accounts = new java.util.ArrayList<>();
         long balance = 0;
         long pending = 0;
         for (int i = 0; i < seen.size(); i++) {
@@ -115,8 +116,8 @@ public final class Presenter {
                 view.accounts());
     }
 
-    Views.AccountView account(Account account, boolean watchOnly, dev.rensa.protocol.api.@Nullable AccountView seen) {
-        return new Views.AccountView(
+    Views.WalletAccountView account(Account account, boolean watchOnly, @Nullable AccountView seen) {
+        return new Views.WalletAccountView(
                 account.index(),
                 account.label(),
                 address(account.key()),
@@ -165,7 +166,7 @@ public final class Presenter {
                 payment.blockAtMillis());
     }
 
-    EventViews.Told step(Notice notice) {
+    EventViews.WalletEvent step(Notice notice) {
         return switch (notice) {
             case TransferNotice transfer -> step(transfer);
             case ReceivedNotice received -> step(received);
@@ -197,9 +198,9 @@ public final class Presenter {
                 payment.blockAtMillis());
     }
 
-    private EventViews.StepView step(TransferNotice notice) {
+    private EventViews.TransferStepView step(TransferNotice notice) {
         TransferEvent event = notice.event();
-        return new EventViews.StepView(
+        return new EventViews.TransferStepView(
                 notice.sequence(),
                 notice.type().code(),
                 event.transfer().value(),
@@ -221,9 +222,9 @@ public final class Presenter {
                 event.cause());
     }
 
-    Views.NodeView node(NodeHealth health) {
+    Views.NodeHealthView node(NodeHealth health) {
         StatusView status = health.status();
-        return new Views.NodeView(
+        return new Views.NodeHealthView(
                 health.url(),
                 health.usable(),
                 health.state().code(),

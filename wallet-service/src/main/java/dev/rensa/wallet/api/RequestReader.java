@@ -33,7 +33,7 @@ final class RequestReader {
      * @param advice the fee by urgency and size of the transaction in bytes
      * @param lastHeight last height at which it may be mined, when the request does not tell
      */
-    static Order order(Requests.NewTransfer request, Network network, FeeAdvice advice, LongSupplier lastHeight) {
+    static Order order(RequestBodies.NewTransfer request, Network network, FeeAdvice advice, LongSupplier lastHeight) {
         String memo = memo(request.memo());
         Amount fee = fee(request, network, advice, memo);
         Amount amount = amount(request.amount(), request.coins());
@@ -52,14 +52,14 @@ final class RequestReader {
     }
 
     /** The fee of a replacement, in mon. */
-    static Amount fee(Requests.NewFee request) {
+    static Amount fee(RequestBodies.NewFee request) {
         if (!isGiven(request.fee())) {
             throw ProblemException.malformed("the field `fee` is missing: give the new fee in mon");
         }
         return Amount.ofMon(integer(request.fee(), "fee", 0));
     }
 
-    private static Amount fee(Requests.NewTransfer request, Network network, FeeAdvice advice, String memo) {
+    private static Amount fee(RequestBodies.NewTransfer request, Network network, FeeAdvice advice, String memo) {
         if (!isGiven(request.fee())) {
             return advice.of(request.urgency(), Transaction.MIN_BYTES + memo.getBytes(StandardCharsets.UTF_8).length);
         }
@@ -121,7 +121,7 @@ final class RequestReader {
      * Distinguishes a repeated request from a different one. Omitted fields count as omitted, not as their current
      * defaults.
      */
-    static String hash(int account, Requests.NewTransfer request, Order order) {
+    static String hash(int account, RequestBodies.NewTransfer request, Order order) {
         String text = String.join(
                 "|",
                 Integer.toString(account),

@@ -58,8 +58,8 @@ public class StatusResource {
     @Compressed
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
-    public Views.StatusView getStatus() {
-        return new Views.StatusView(
+    public Views.WalletStatusView getStatus() {
+        return new Views.WalletStatusView(
                 nodes.network().isPresent() && !nodes.usable().isEmpty(),
                 nodes.network().map(presenter::network).orElse(null),
                 nodes.health().stream().map(presenter::node).toList(),

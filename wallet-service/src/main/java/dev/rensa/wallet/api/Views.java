@@ -5,6 +5,7 @@ import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Reconciliation;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class Views {
             @Nullable String coins,
             @Nullable Long pendingBalance,
             @Nullable String balanceProblem,
-            List<AccountView> accounts) {
+            List<WalletAccountView> accounts) {
         @Override
         public String toString() {
             return "WalletView[" + id + "]";
@@ -52,7 +53,8 @@ final class Views {
      * @param publicKey x-only key in hexadecimal
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record AccountView(
+    @Schema(name = "AccountView")
+    record WalletAccountView(
             int index,
             @Nullable String label,
             String address,
@@ -176,10 +178,11 @@ final class Views {
      * @param reconciliation how far the wallet and the chain agree
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record StatusView(
+    @Schema(name = "StatusView")
+    record WalletStatusView(
             boolean ready,
             @Nullable NetworkView network,
-            List<NodeView> nodes,
+            List<NodeHealthView> nodes,
             int openTransfers,
             @Nullable Long followedHeight,
             int confirmations,
@@ -225,7 +228,8 @@ final class Views {
      * @param seenAtMillis when it answered last
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record NodeView(
+    @Schema(name = "NodeView")
+    record NodeHealthView(
             String url,
             boolean usable,
             String state,

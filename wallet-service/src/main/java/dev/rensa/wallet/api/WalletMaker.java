@@ -21,7 +21,7 @@ final class WalletMaker {
         this.presenter = presenter;
     }
 
-    Views.WalletView make(String label, Requests.NewWallet request, Wallets.Alongside alongside) {
+    Views.WalletView make(String label, RequestBodies.NewWallet request, Wallets.Alongside alongside) {
         List<String> addresses = request.addresses();
         if (addresses != null) {
             return watch(label, request, addresses, alongside);
@@ -35,7 +35,7 @@ final class WalletMaker {
     }
 
     private Views.WalletView make(
-            String label, Requests.NewWallet request, char[] passphrase, Wallets.Alongside alongside) {
+            String label, RequestBodies.NewWallet request, char[] passphrase, Wallets.Alongside alongside) {
         String words = request.mnemonic();
         if (words != null) {
             if (request.words() != null) {
@@ -53,7 +53,7 @@ final class WalletMaker {
     }
 
     private Views.WalletView watch(
-            String label, Requests.NewWallet request, List<String> addresses, Wallets.Alongside alongside) {
+            String label, RequestBodies.NewWallet request, List<String> addresses, Wallets.Alongside alongside) {
         if (request.mnemonic() != null || request.words() != null || request.passphrase() != null) {
             throw ProblemException.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
         }

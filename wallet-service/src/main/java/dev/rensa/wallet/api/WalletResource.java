@@ -82,7 +82,7 @@ public class WalletResource {
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
     @APIResponse(responseCode = "409", description = "wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
-    public Response createWallet(@NotNull @Valid Requests.NewWallet body) {
+    public Response createWallet(@NotNull @Valid RequestBodies.NewWallet body) {
         String label = body.label().strip();
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;
@@ -158,7 +158,7 @@ public class WalletResource {
     @RolesAllowed("spender")
     @Path("{id}/accounts")
     @Operation(summary = "Adds the wallet's next account")
-    @APIResponseSchema(value = Views.AccountView.class, responseCode = "201", responseDescription = "The account")
+    @APIResponseSchema(value = Views.WalletAccountView.class, responseCode = "201", responseDescription = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "too-many-accounts, watch-only or wallet-exists")
     @APIResponse(responseCode = "423", description = "locked")
@@ -179,7 +179,7 @@ public class WalletResource {
     @Operation(summary = "Renames an account")
     @APIResponse(responseCode = "200", description = "The account")
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
-    public Views.AccountView renameAccount(
+    public Views.WalletAccountView renameAccount(
             @PathParam("id") String id,
             @PathParam("index") @AccountIndex int index,
             @NotNull @Valid KeyViews.NewLabel body) {

@@ -95,7 +95,7 @@ public class WalletTransferResource {
     public Response createTransfer(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @Nullable String key,
-            @NotNull Requests.NewTransfer body) {
+            @NotNull RequestBodies.NewTransfer body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
         PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
         return switch (transfers.submit(transfer, () -> reader.json(body))) {
@@ -153,7 +153,9 @@ public class WalletTransferResource {
             responseCode = "422",
             description = "fee-not-raised, insufficient-funds, approval-needed, transfer-limit, day-limit")
     public Response raiseFee(
-            @PathParam("id") String id, @PathParam("transferId") String transferId, @NotNull Requests.NewFee body) {
+            @PathParam("id") String id,
+            @PathParam("transferId") String transferId,
+            @NotNull RequestBodies.NewFee body) {
         return changed(editor.raiseFee(find(id, transferId), RequestReader.fee(body), caller.actor()));
     }
 

@@ -21,7 +21,7 @@ public final class WebhookBodies {
 
     /** The body of a step. */
     public byte[] of(Notice notice) {
-        EventViews.Told step = presenter.step(notice);
+        EventViews.WalletEvent step = presenter.step(notice);
         return write(
                 new Message(step.type(), Instant.ofEpochMilli(step.atMillis()).toString(), step));
     }

@@ -203,7 +203,7 @@ class SecretsTest {
         all.add(vault);
         all.add(MasterSecret.ofPassphrase(PASSPHRASE));
         all.add(wallets.signingKey(wallet.id(), 0, wallet.accounts().getFirst().key()));
-        all.add(new Requests.NewWallet("l", LETTER, 12, PASSPHRASE, null));
+        all.add(new RequestBodies.NewWallet("l", LETTER, 12, PASSPHRASE, null));
         all.add(new KeyViews.Unlock(PASSPHRASE, 1));
         all.add(new BackupViews.NewBackup(PASSPHRASE));
         all.add(DataKey.of(vault));

@@ -18,9 +18,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Request bodies. The numbers of a payment are kept as written, because a payout reports all wrong lines at once. */
-final class Requests {
+final class RequestBodies {
 
-    private Requests() {}
+    private RequestBodies() {}
 
     /** Maximum value of a limit, in mon. */
     static final String MOST = "9223372036854775807";

@@ -15,11 +15,11 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 
 /** The index's records as the API writes them, seen from the index's tip. */
-final class Views {
+final class ChainViews {
 
     private final IndexCursor cursor;
 
-    Views(IndexCursor cursor) {
+    ChainViews(IndexCursor cursor) {
         this.cursor = cursor;
     }
 
