@@ -51,7 +51,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.http.HttpClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -67,19 +66,11 @@ import org.jboss.logging.Logger;
 class Wiring {
 
     private static final String POSTGRESQL = "postgresql";
-    private static final Duration SHORTEST_HISTORY = Duration.ofMinutes(1);
-    private static final Duration LONGEST_HISTORY = Duration.ofDays(60);
-    private static final long LEAST_ENTRIES = 1_000;
-    private static final long MOST_ENTRIES = 10_000_000;
 
     /** As many as the tree holds. */
     private static final int REMEMBERED_HEIGHTS = 200;
 
     private static final int MAX_REMEMBERED = 2_000;
-    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
-
-    /** A GiB of memory, about. */
-    private static final int MAX_PASSPORTS = 1_000_000;
 
     private static final Logger LOG = Logger.getLogger(Wiring.class);
 
@@ -122,20 +113,14 @@ class Wiring {
     @Produces
     @Singleton
     WriterLease lease(ExplorerConfig config, Database database) {
-        if (config.lease().compareTo(SHORTEST_LEASE) < 0) {
-            throw new IllegalArgumentException("rensa.explorer.lease must be at least " + SHORTEST_LEASE.toSeconds()
-                    + " s: the lease must outlast normal pauses of the process");
-        }
+
         return new WriterLease(database, config.lease(), System::nanoTime);
     }
 
     @Produces
     @Singleton
     PassportBook passports(ExplorerConfig config) {
-        if (config.passports() < 0 || config.passports() > MAX_PASSPORTS) {
-            throw new IllegalArgumentException(
-                    "rensa.explorer.passports must be from 0 to " + MAX_PASSPORTS + ", not " + config.passports());
-        }
+
         return new PassportBook(config.passports());
     }
 
@@ -195,14 +180,7 @@ class Wiring {
             NodeDirectory directory,
             Instance<TreeKeeper> tree,
             PassportBook passports) {
-        if (config.history().compareTo(SHORTEST_HISTORY) < 0 || config.history().compareTo(LONGEST_HISTORY) > 0) {
-            throw new IllegalArgumentException(
-                    "rensa.explorer.history must be 1 minute to 60 days, not " + config.history());
-        }
-        if (config.historyEntries() < LEAST_ENTRIES || config.historyEntries() > MOST_ENTRIES) {
-            throw new IllegalArgumentException("rensa.explorer.history-entries must be from " + LEAST_ENTRIES + " to "
-                    + MOST_ENTRIES + ", not " + config.historyEntries());
-        }
+
         return new Recorder(
                 history,
                 directory::network,

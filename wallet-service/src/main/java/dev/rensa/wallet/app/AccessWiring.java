@@ -53,10 +53,7 @@ class AccessWiring {
     @Produces
     @Singleton
     AccessSettings accessSettings() {
-        if (config.requestsPerSecond() < 1 || config.unknownPerSecond() < 1) {
-            throw new IllegalArgumentException("rensa.wallet.access.requests-per-second and"
-                    + " rensa.wallet.access.unknown-per-second must be at least 1");
-        }
+
         return new AccessSettings(
                 config.allowedHosts().orElse(Set.of()).stream()
                         .map(host -> host.toLowerCase(Locale.ROOT))

@@ -24,7 +24,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Set;
 
 /** Creates the components for event streams and webhooks. */
@@ -34,23 +33,10 @@ class EventWiring {
     /** Longest silence of a stream: proxies close a connection that is silent for half a minute. */
     private static final long HEARTBEAT_MILLIS = 15_000;
 
-    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
-
     private final WalletConfig.Webhooks config;
 
     EventWiring(WalletConfig config) {
         this.config = config.webhooks();
-        if (this.config.timeout().compareTo(SHORTEST_TIMEOUT) < 0
-                || this.config.timeout().compareTo(LONGEST_TIMEOUT) > 0) {
-            throw new IllegalArgumentException("rensa.wallet.webhooks.timeout must be from "
-                    + SHORTEST_TIMEOUT.toSeconds() + " to " + LONGEST_TIMEOUT.toSeconds() + " s");
-        }
-        if (this.config.retries().size() > Retries.MAX_WAITS
-                || this.config.retries().stream().anyMatch(Duration::isNegative)) {
-            throw new IllegalArgumentException("rensa.wallet.webhooks.retries must have at most " + Retries.MAX_WAITS
-                    + " durations, none of them negative");
-        }
     }
 
     @Produces

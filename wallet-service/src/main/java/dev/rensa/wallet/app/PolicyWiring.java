@@ -29,13 +29,6 @@ class PolicyWiring {
     PolicyWiring(WalletConfig config) {
         this.config = config.faucet();
         this.validBlocks = config.validBlocks();
-        if (validBlocks < 1) {
-            throw new IllegalArgumentException("rensa.wallet.valid-blocks must be at least 1");
-        }
-        if (this.config.maxAmount() < 1 || this.config.recipientPerDay() < 1 || this.config.clientPerHour() < 1) {
-            throw new IllegalArgumentException("rensa.wallet.faucet.max-amount, rensa.wallet.faucet.recipient-per-day"
-                    + " and rensa.wallet.faucet.client-per-hour must be at least 1");
-        }
     }
 
     @Produces

@@ -1,13 +1,18 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.webhook.Retries;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hibernate.validator.constraints.time.DurationMax;
+import org.hibernate.validator.constraints.time.DurationMin;
 
 /** All settings of the wallet. */
 @ConfigMapping(prefix = "rensa.wallet")
@@ -50,10 +55,12 @@ public interface WalletConfig {
 
     /** Blocks, from the one that holds a transfer to the tip, that make it final. */
     @WithDefault("6")
+    @Min(1)
     int confirmations();
 
     /** Default validity of a transfer, in blocks from now; about 80 minutes. */
     @WithDefault("1000")
+    @Min(1)
     int validBlocks();
 
     /** Prefix of addresses until a node has reported the network's. */
@@ -77,6 +84,7 @@ public interface WalletConfig {
      * must exceed any pause of a healthy process.
      */
     @WithDefault("10s")
+    @DurationMin(seconds = 2, message = "must be at least 2 s, so that it outlasts normal pauses of the process")
     Duration lease();
 
     /** Longest wait for a connection to a node. */
@@ -121,11 +129,14 @@ public interface WalletConfig {
 
         /** Longest wait for a receiver's answer, 1 s to 1 min. */
         @WithDefault("10s")
+        @DurationMin(seconds = 1)
+        @DurationMax(minutes = 1)
         Duration timeout();
 
         /** Delays after each failed attempt, at most 30. The delivery fails permanently after the last one. */
         @WithDefault("5s,1m,5m,30m,2h,5h,10h,14h,20h,24h")
-        List<Duration> retries();
+        @Size(max = Retries.MAX_WAITS, message = "must have at most {max} durations")
+        List<@DurationMin(message = "must not be negative") Duration> retries();
     }
 
     Faucet faucet();
@@ -139,14 +150,17 @@ public interface WalletConfig {
 
         /** Maximum number of mon of one request: 10,000 coins. */
         @WithDefault("1000000000000")
+        @Min(1)
         long maxAmount();
 
         /** Maximum number of mon for one recipient within a day: 100,000 coins. */
         @WithDefault("10000000000000")
+        @Min(1)
         long recipientPerDay();
 
         /** Maximum number of requests of one client within an hour. */
         @WithDefault("1000")
+        @Min(1)
         long clientPerHour();
     }
 
@@ -166,10 +180,12 @@ public interface WalletConfig {
          * Maximum requests per second for one key, one token's address or this machine. The burst size is twice that.
          */
         @WithDefault("5000")
+        @Min(1)
         double requestsPerSecond();
 
         /** Maximum requests per second for an address without a valid key. The burst size is twice that. */
         @WithDefault("50")
+        @Min(1)
         double unknownPerSecond();
 
         /** Time after which a key that another replica made or revoked is known here, at least 1 s. */

@@ -41,7 +41,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -53,7 +52,6 @@ class Wiring {
 
     private static final String POSTGRESQL = "postgresql";
     private static final URI LOCAL_NODE = URI.create("http://127.0.0.1:8080");
-    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
 
     private final WalletConfig config;
     private final boolean production;
@@ -74,13 +72,7 @@ class Wiring {
     @Produces
     @Singleton
     Tracker.Settings settings() {
-        if (config.confirmations() < 1) {
-            throw new IllegalArgumentException("rensa.wallet.confirmations must be at least 1");
-        }
-        if (config.lease().compareTo(SHORTEST_LEASE) < 0) {
-            throw new IllegalArgumentException("rensa.wallet.lease must be at least " + SHORTEST_LEASE.toSeconds()
-                    + " s, so that it outlasts normal pauses of the process");
-        }
+
         return new Tracker.Settings(config.confirmations(), config.resubmitInterval(), config.lease());
     }
 

@@ -1,0 +1,34 @@
+package dev.rensa.wallet.app;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.validator.BeanValidationConfigValidatorImpl;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WalletConfigTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        confirmations              | 0      | is 0 and must be at least 1
+        lease                      | 1s     | must be at least 2 s
+        access.requests-per-second | 0.5    | is 0.5 and must be at least 1
+        webhooks.timeout           | 61s    | 1 minute
+        webhooks.retries           | 5s,-1s | must not be negative
+        """)
+    void shouldNameASettingThatIsOutOfRange(String key, String value, String expectation) {
+        SmallRyeConfigBuilder config = new SmallRyeConfigBuilder()
+                .withMapping(WalletConfig.class)
+                .addDiscoveredConverters()
+                .withValidator(new BeanValidationConfigValidatorImpl())
+                .withDefaultValue("rensa.wallet.data-dir", "data")
+                .withSources(new PropertiesConfigSource(Map.of("rensa.wallet." + key, value), "test", 100));
+
+        assertThatThrownBy(config::build)
+                .isInstanceOf(ConfigValidationException.class)
+                .hasMessageContainingAll("rensa.wallet." + key, expectation);
+    }
+}
