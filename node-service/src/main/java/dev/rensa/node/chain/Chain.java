@@ -8,10 +8,10 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The ledger of one node. It validates headers and blocks, follows the best branch, and serves reads.
@@ -311,8 +311,7 @@ public final class Chain implements ChainView {
 
     @Override
     public Optional<Block> block(BlockHash hash) {
-        @Nullable HeaderRecord record = headers.peek(hash);
-        return record == null ? Optional.empty() : Optional.ofNullable(bodies.find(record));
+        return Optional.ofNullable(headers.peek(hash)).map(bodies::find);
     }
 
     @Override
@@ -328,6 +327,11 @@ public final class Chain implements ChainView {
     @Override
     public StateEntry entry(StateKey key) {
         return ledger.state().entry(key);
+    }
+
+    @Override
+    public StateReader stateForWriter() {
+        return ledger.state()::entryForWriter;
     }
 
     @Override

@@ -44,6 +44,14 @@ public interface ChainView extends StateReader {
     /** The position of a transaction on the canonical chain. */
     Optional<TransactionPosition> position(TransactionId id);
 
+    /**
+     * The state at the head, for the writer thread only. It may cache what it reads, because a block that is being built
+     * needs the same entries again.
+     */
+    default StateReader stateForWriter() {
+        return this;
+    }
+
     /** An account and the head that it was read at, from the same state. */
     AccountAtHead accountAtHead(PublicKey key);
 

@@ -127,7 +127,7 @@ final class Ledger {
     }
 
     /** The state at the head. */
-    StateReader state() {
+    StateStore state() {
         return state;
     }
 

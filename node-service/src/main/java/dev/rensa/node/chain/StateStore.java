@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The state at the head, with a cache of the recently changed entries. Any thread reads. */
+/** The state at the head, with a cache of the recently used entries. Any thread reads. */
 final class StateStore implements StateReader {
     /** 65,536 entries, about 12 MB. Senders and miners tend to be used again soon. */
     private static final int CACHE_BITS = 16;
@@ -26,6 +26,16 @@ final class StateStore implements StateReader {
     public StateEntry entry(StateKey key) {
         StateEntry cached = cache.get(key);
         return cached == null ? StoredEntries.get(storage, key) : cached;
+    }
+
+    /** Reads an entry and caches it. Writer thread only. */
+    StateEntry entryForWriter(StateKey key) {
+        StateEntry entry = cache.get(key);
+        if (entry == null) {
+            entry = StoredEntries.get(storage, key);
+            cache.put(key, entry);
+        }
+        return entry;
     }
 
     /** Reads the entries that are not cached all at once. */

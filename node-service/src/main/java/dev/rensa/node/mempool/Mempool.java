@@ -173,7 +173,8 @@ public final class Mempool {
      * @param maxBytes maximum number of bytes of all together
      */
     public List<Transaction> select(int maxBytes) {
-        return new Selection(chain, maxBytes).choose(index.byFee().values());
+        return new Selection(chain.stateForWriter(), maxBytes)
+                .choose(index.byFee().values());
     }
 
     /** Whether the transaction is in the mempool. From any thread. */

@@ -1,7 +1,6 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.execution.ExecutionResult;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.state.AccountState;
 import java.util.ArrayList;
@@ -162,7 +161,7 @@ final class SenderQueue {
             demoteLast();
         }
         for (PooledTransaction next = entries.get(pendingEnd);
-                next != null && reserved.tryOut(next.transaction(), account) instanceof ExecutionResult.Applied;
+                next != null && reserved.hasRoomFor(next.transaction(), account);
                 next = entries.get(pendingEnd)) {
             reserved = reserved.with(next.transaction());
             pendingEnd++;

@@ -27,6 +27,11 @@ public record Reservation(Amount debits) {
         return !sender.balance().isLessThan(debits);
     }
 
+    /** Whether the balance that is not reserved covers one more transaction. */
+    public boolean hasRoomFor(Transaction transaction, AccountState sender) {
+        return !available(sender).isLessThan(debitsOf(transaction));
+    }
+
     /** The balance that is not reserved. The sender must cover the reservation. */
     public Amount available(AccountState sender) {
         return sender.balance().minus(debits);

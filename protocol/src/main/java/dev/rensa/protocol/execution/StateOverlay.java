@@ -23,7 +23,7 @@ public final class StateOverlay implements StateReader {
     private int openScopes;
 
     private static final class Slot {
-        private final StateEntry before;
+        private StateEntry before;
         private StateEntry now;
 
         Slot(StateEntry entry) {
@@ -36,13 +36,25 @@ public final class StateOverlay implements StateReader {
         this.base = base;
     }
 
-    /** Reads entries that will be needed with one call to the underlying state. Keys may repeat. */
+    /**
+     * Reads entries that will be needed with one call to the underlying state. Keys may repeat. If that call fails, the
+     * overlay must be discarded.
+     */
     public void preload(List<StateKey> keys) {
-        List<StateKey> missing =
-                keys.stream().filter(key -> !slots.containsKey(key)).distinct().toList();
+        List<StateKey> missing = new ArrayList<>();
+        List<Slot> unread = new ArrayList<>();
+        for (StateKey key : keys) {
+            Slot slot = new Slot(key.absent());
+            if (slots.putIfAbsent(key, slot) == null) {
+                missing.add(key);
+                unread.add(slot);
+            }
+        }
         List<StateEntry> entries = base.entries(missing);
-        for (int i = 0; i < missing.size(); i++) {
-            slots.put(missing.get(i), new Slot(entries.get(i)));
+        for (int i = 0; i < entries.size(); i++) {
+            Slot slot = unread.get(i);
+            slot.before = entries.get(i);
+            slot.now = slot.before;
         }
     }
 
