@@ -11,7 +11,7 @@
 
     <artifactId>rensa-service-base</artifactId>
     <name>Rensa service base</name>
-    <description>What node, wallet and explorer do alike: guards of HTTP requests, the API description, calls to nodes, transactions of a database</description>
+    <description>What node, wallet and explorer do alike: the HTTP layer, the API description, calls to nodes, transactions of a database</description>
 
     <dependencies>
         <dependency>
@@ -25,6 +25,12 @@
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-hibernate-validator</artifactId>
+        </dependency>
+        <!-- Every service brings it. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-rest-jackson</artifactId>
+            <scope>provided</scope>
         </dependency>
         <!-- Only services that call nodes bring it; a node has no use for it. -->
         <dependency>

@@ -12,8 +12,8 @@ class HouseRulesTest extends PackageRules {
                 "dev.rensa.service",
                 Map.ofEntries(
                         Map.entry("request", Set.of("http", "description")),
-                        Map.entry("http", Set.of()),
-                        Map.entry("origin", Set.of()),
+                        Map.entry("http", Set.of("limit")),
+                        Map.entry("origin", Set.of("http")),
                         Map.entry("description", Set.of()),
                         Map.entry("database", Set.of()),
                         Map.entry("node", Set.of()),

@@ -1,7 +1,12 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.origin.AdminKey;
+import dev.rensa.service.origin.BrowserGuard;
+import dev.rensa.service.origin.RequestOrigin;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may make administrative calls.
@@ -10,6 +15,20 @@ import java.util.Set;
  * @param allowedHosts additional host names that local clients may use, in lower case
  */
 public record AdminSettings(Optional<String> key, Set<String> allowedHosts) {
+
+    /**
+     * Authorises a call by the admin key. A foreign web page is refused even if it has the key.
+     *
+     * @throws ProblemException if the caller may not make it
+     */
+    void require(RequestOrigin origin, @Nullable String givenKey) {
+        new BrowserGuard(allowedHosts, "rensa.explorer.allowed-hosts", false)
+                .refusal(origin, false)
+                .ifPresent(problem -> {
+                    throw problem;
+                });
+        new AdminKey(key, "rensa.explorer.admin-key").require(origin, givenKey);
+    }
 
     /** Omits the key, which is secret. */
     @Override

@@ -2,6 +2,7 @@ package dev.rensa.explorer.api;
 
 import dev.rensa.service.http.ProblemException;
 import io.smallrye.mutiny.Multi;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -71,30 +72,25 @@ public class EventsResource {
     @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = "no-store")
     public Multi<OutboundSseEvent> streamEvents(
             @Context Sse sse,
+            @Context HttpServerRequest request,
             @QueryParam("types") @Schema(pattern = "^" + TYPE + "(," + TYPE + ")*$") @Nullable String types,
             @HeaderParam("Last-Event-ID") @Nullable String lastId) {
-        return live.listen(parse(types), lastId).map(event -> write(sse, event));
+        return live.listen(parse(types), lastId, () -> request.connection().close())
+                .map(message -> message.toEvent(sse));
     }
 
     private static Set<String> parse(@Nullable String types) {
         if (types == null) {
-            return Set.of();
+            return LiveEvents.USUAL_TYPES;
         }
         Set<String> wanted =
                 Arrays.stream(types.split(",", -1)).map(String::strip).collect(Collectors.toSet());
-        if (!wanted.stream().allMatch(name -> name.matches(TYPE))) {
+        if (!LiveEvents.TYPES.containsAll(wanted)) {
             throw new ProblemException(
                     ExplorerProblem.INVALID_TYPES,
                     "types must contain only these event names: block, head, tip, reorganisation, agreement, "
                             + "node, arrival, transaction.");
         }
         return wanted;
-    }
-
-    private static OutboundSseEvent write(Sse sse, LiveEvents.Event event) {
-        OutboundSseEvent.Builder builder = sse.newEventBuilder().id(event.id());
-        return event.name() == null
-                ? builder.comment(event.json()).build()
-                : builder.name(event.name()).data(String.class, event.json()).build();
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.service.http.ProblemCode;
 
 /** The explorer's own problem codes with their statuses. It passes on the codes of nodes unchanged. */
 public enum ExplorerProblem implements ProblemCode {
+    BAD_REQUEST(400),
     BRIDGES(400),
     EMPTY_PARAMETER(400),
     EMPTY_QUERY(400),
@@ -27,9 +28,6 @@ public enum ExplorerProblem implements ProblemCode {
     REPEATED_PARAMETER(400),
     SIZE_LIMIT(400),
     UNKNOWN_NODE(400),
-
-    ADMIN_KEY_REQUIRED(403),
-    FOREIGN_ORIGIN(403),
 
     NO_RECEIPT(404),
     NO_STORY(404),

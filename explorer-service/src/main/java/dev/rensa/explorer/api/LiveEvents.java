@@ -3,16 +3,14 @@ package dev.rensa.explorer.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.event.EventLimits;
+import dev.rensa.service.http.event.ReplayStream;
+import dev.rensa.service.http.event.SseMessage;
 import io.smallrye.mutiny.Multi;
-import io.smallrye.mutiny.subscription.BackPressureStrategy;
-import io.smallrye.mutiny.subscription.MultiEmitter;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
+import java.time.InstantSource;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -28,40 +26,28 @@ public final class LiveEvents {
     /** Maximum number of clients at once. */
     static final int MAX_CLIENTS = 512;
 
-    /** Queue size per client. It must hold all retained events. */
-    private static final int MAX_WAITING = MAX_KEPT + 500;
+    /** Types that clients get unless they choose. These are kept. */
+    static final Set<String> USUAL_TYPES = Set.of("block", "head", "tip", "reorganisation", "agreement", "node");
 
-    private static final Pattern ID = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");
+    /** All names of events. */
+    static final Set<String> TYPES = Stream.concat(USUAL_TYPES.stream(), Stream.of("arrival", "transaction"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** Events are kept without clients too. Only their number is limited, because each is small. */
+    private static final EventLimits LIMITS =
+            new EventLimits(MAX_CLIENTS, MAX_KEPT, Long.MAX_VALUE, Long.MAX_VALUE, 10_000);
 
     private final ObjectMapper json;
-    private final long epoch;
-    private final Deque<Event> kept = new ArrayDeque<>();
-    private final List<Client> clients = new ArrayList<>();
-    private long number;
-    private boolean closed;
-
-    /**
-     * An event as it is sent.
-     *
-     * @param id {@code epoch-number}
-     * @param name null for a comment, which only keeps the connection and tells the id
-     */
-    public record Event(String id, @Nullable String name, String json) {}
+    private final ReplayStream<String> clients;
 
     /** Some events before this one were missed; what they were is not known. */
     @Schema(maxProperties = 0)
     public record Gap() {}
 
-    private record Client(Set<String> types, MultiEmitter<? super Event> emitter) {}
-
-    /**
-     * A stream without events.
-     *
-     * @param epoch another one at each start, so that ids of an earlier start are known as such
-     */
-    public LiveEvents(ObjectMapper json, long epoch) {
+    public LiveEvents(ObjectMapper json, InstantSource clock) {
         this.json = json;
-        this.epoch = epoch;
+        this.clients = new ReplayStream<>(LIMITS, clock, _ -> "{}");
+        clients.keep(TYPES);
     }
 
     /**
@@ -69,104 +55,45 @@ public final class LiveEvents {
      *
      * @return the event, as JSON
      */
-    public synchronized String publish(String name, Object data) {
-        Event event = new Event(epoch + "-" + ++number, name, text(data));
-        kept.addLast(event);
-        if (kept.size() > MAX_KEPT) {
-            kept.removeFirst();
-        }
-        for (Client client : List.copyOf(clients)) {
-            if (client.types().isEmpty() || client.types().contains(name)) {
-                client.emitter().emit(event);
-            }
-        }
-        return event.json();
+    public String publish(String name, Object data) {
+        String text = text(data);
+        clients.add(name, name, text);
+        clients.deliver();
+        return text;
     }
 
     /**
      * Sends an event only to clients that requested its type explicitly. These frequent events are not retained,
      * because they would evict events that clients must not miss.
      */
-    public synchronized void flash(String name, Object data) {
-        if (clients.stream().noneMatch(client -> client.types().contains(name))) {
-            return;
-        }
-        Event event = new Event(epoch + "-" + number, name, text(data));
-        for (Client client : List.copyOf(clients)) {
-            if (client.types().contains(name)) {
-                client.emitter().emit(event);
-            }
+    public void flash(String name, Object data) {
+        if (clients.hasClient(name)) {
+            clients.addUnbuffered(name, name, text(data));
+            clients.deliver();
         }
     }
 
     /** Keeps silent connections open, and tells clients where the stream is. */
-    public synchronized void keepAlive() {
-        Event comment = new Event(epoch + "-" + number, null, "events follow");
-        List.copyOf(clients).forEach(client -> client.emitter().emit(comment));
+    public void keepAlive() {
+        clients.tick();
     }
 
-    /** Ends all current and future streams, because an open stream would delay shutdown. */
-    public synchronized void close() {
-        closed = true;
-        List.copyOf(clients).forEach(client -> client.emitter().complete());
+    /** Ends all current and future streams. */
+    public void close() {
+        clients.close();
     }
 
     /** Returns the number of listeners. */
-    public synchronized int clientCount() {
-        return clients.size();
+    public int clientCount() {
+        return clients.clientCount();
     }
 
-    /**
-     * Opens a stream.
-     *
-     * @param types names of the events that are wanted; all if empty
-     * @param lastId id of the last event that the client saw, null for everything from now on
-     */
-    Multi<Event> listen(Set<String> types, @Nullable String lastId) {
-        synchronized (this) {
-            if (clients.size() >= MAX_CLIENTS) {
-                throw new ProblemException(
+    /** Opens a stream, see {@link ReplayStream#open}. */
+    Multi<SseMessage> listen(Set<String> types, @Nullable String lastId, Runnable disconnect) {
+        return clients.open(types, lastId, disconnect)
+                .orElseThrow(() -> new ProblemException(
                         ExplorerProblem.TOO_MANY_CLIENTS,
-                        "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later.");
-            }
-        }
-        return Multi.createFrom()
-                .<Event>emitter(emitter -> open(new Client(types, emitter), lastId), BackPressureStrategy.IGNORE)
-                .onOverflow()
-                .buffer(MAX_WAITING);
-    }
-
-    private synchronized void open(Client client, @Nullable String lastId) {
-        if (closed) {
-            client.emitter().complete();
-            return;
-        }
-        clients.add(client);
-        client.emitter().onTermination(() -> leave(client));
-        long seen = lastId == null ? number : position(lastId);
-        if (seen < number - kept.size()) {
-            client.emitter().emit(new Event(epoch + "-" + number, "gap", "{}"));
-        } else {
-            kept.stream()
-                    .skip(kept.size() - (number - seen))
-                    .filter(event -> client.types().isEmpty() || client.types().contains(event.name()))
-                    .forEach(client.emitter()::emit);
-        }
-        client.emitter().emit(new Event(epoch + "-" + number, null, "events follow"));
-    }
-
-    private synchronized void leave(Client client) {
-        clients.remove(client);
-    }
-
-    /** The number of an event of this start; −1 for any other. */
-    private long position(String id) {
-        Matcher parts = ID.matcher(id);
-        if (!parts.matches() || Long.parseLong(parts.group(1)) != epoch) {
-            return -1;
-        }
-        long position = Long.parseLong(parts.group(2));
-        return position <= number ? position : -1;
+                        "The event stream has reached its client limit of " + MAX_CLIENTS + ". Try again later."));
     }
 
     String text(Object data) {

@@ -149,7 +149,7 @@ class Lifecycle {
         stories.get().endIfLeft();
     }
 
-    @Scheduled(every = "15s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
+    @Scheduled(every = "5s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
     void keepEventStreamsOpen() {
         events.get().keepAlive();
     }

@@ -51,6 +51,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.http.HttpClient;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -157,7 +158,7 @@ class Wiring {
     @Produces
     @Singleton
     LiveEvents liveEvents(ObjectMapper json) {
-        return new LiveEvents(json, System.currentTimeMillis());
+        return new LiveEvents(json, InstantSource.system());
     }
 
     @Produces

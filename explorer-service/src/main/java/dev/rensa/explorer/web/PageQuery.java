@@ -1,47 +1,58 @@
 package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.ExplorerProblem;
-import dev.rensa.explorer.api.QueryRules;
+import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
-import io.vertx.core.http.HttpServerRequest;
-import jakarta.ws.rs.core.MultivaluedMap;
+import dev.rensa.service.http.Route;
+import dev.rensa.service.http.Routes;
+import io.vertx.core.MultiMap;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects a page URL with an invalid parameter. The error page names the parameter. */
 public final class PageQuery {
 
     private final PageRenderer desk;
+    private final Routes routes;
+    private final HttpRules rules;
 
-    PageQuery(PageRenderer desk) {
+    PageQuery(PageRenderer desk, Routes routes, HttpRules rules) {
         this.desk = desk;
+        this.routes = routes;
+        this.rules = rules;
     }
 
     /** Accepts valid page URLs and all API requests. */
     @ServerRequestFilter
-    public @Nullable Response check(UriInfo uri, HttpServerRequest request) {
-        return QueryRules.isApi(uri)
-                ? null
-                : problem(uri)
-                        .map(problem -> desk.problem(Reader.of(request), "", problem.problem()))
-                        .orElse(null);
+    public @Nullable Response check(SimpleResourceInfo resource, RoutingContext context) {
+        Route route = routes.of(resource);
+        if (rules.isApi(route.template())) {
+            return null;
+        }
+        try {
+            check(route, context.queryParams());
+            return null;
+        } catch (ProblemException e) {
+            return desk.problem(Reader.of(context.request()), "", e.problem());
+        }
     }
 
-    private static Optional<ProblemException> problem(UriInfo uri) {
-        MultivaluedMap<String, String> query = uri.getQueryParameters();
-        return QueryRules.problem(uri)
-                .or(() -> unknown(query, "lang", ExplorerProblem.INVALID_LANG, name -> Reader.language(name) != null, "`en` or `ja`"))
-                .or(() -> unknown(query, "theme", ExplorerProblem.INVALID_THEME, Reader::isTheme, "`light`, `dark` or `system`"));
-    }
-
-    private static Optional<ProblemException> unknown(
-            MultivaluedMap<String, String> query, String name, ExplorerProblem code, Predicate<String> known, String names) {
-        return Optional.ofNullable(query.getFirst(name))
-                .filter(known.negate())
-                .map(_ -> new ProblemException(code, name + " must be " + names + "."));
+    /** Every page takes {@code lang} and {@code theme}. */
+    private void check(Route route, MultiMap query) {
+        Set<String> names = new HashSet<>(route.query().keySet());
+        names.addAll(List.of("lang", "theme"));
+        rules.queries().check(names, query, true);
+        if (query.names().stream().anyMatch("lang"::equals) && Reader.language(query.get("lang")) == null) {
+            throw new ProblemException(ExplorerProblem.INVALID_LANG, "lang must be `en` or `ja`.");
+        }
+        if (query.names().stream().anyMatch("theme"::equals) && !Reader.isTheme(query.get("theme"))) {
+            throw new ProblemException(ExplorerProblem.INVALID_THEME, "theme must be `light`, `dark` or `system`.");
+        }
     }
 }

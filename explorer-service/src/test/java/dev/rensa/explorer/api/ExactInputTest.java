@@ -78,13 +78,13 @@ class ExactInputTest {
                 .then()
                 .statusCode(400)
                 .body("code", equalTo("empty-parameter"))
-                .body("detail", containsString(name + " is empty"));
+                .body("detail", containsString("`" + name + "` is empty"));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         /api/stats?blocks=5&blocks=6                | repeated-parameter | blocks
-        /api/search?q=1&q=2                         | repeated-parameter | q is
+        /api/search?q=1&q=2                         | repeated-parameter | `q` is
         /api/events?types=                          | empty-parameter    | types
         /api/events?types=block,blok                | invalid-types      | types
         /api/reorganisations?after=                 | empty-parameter    | after
@@ -104,9 +104,9 @@ class ExactInputTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         /miners?blocks=abc                          | blocks must be a whole number
-        /charts?blocks=                             | blocks is empty
-        /charts?blocks=120&blocks=1000              | blocks is given more than once
-        /blocks?from=                               | from is empty
+        /charts?blocks=                             | `blocks` is empty
+        /charts?blocks=120&blocks=1000              | `blocks` is given 2 times
+        /blocks?from=                               | `from` is empty
         /blocks?from=x                              | not a height
         /block/1?start=x                            | not a position
         /tree?after=x                               | after must be

@@ -4,20 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.explorer.api.LiveEvents.Event;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.event.SseMessage;
 import io.smallrye.mutiny.subscription.Cancellable;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class LiveEventsTest {
 
-    private final LiveEvents events = new LiveEvents(new ObjectMapper(), 7);
-    private final List<Event> heard = new ArrayList<>();
+    private final AtomicLong now = new AtomicLong(7);
+    private final LiveEvents events = new LiveEvents(new ObjectMapper(), () -> Instant.ofEpochMilli(now.get()));
+    private final List<SseMessage> heard = new ArrayList<>();
 
     @Test
     void shouldTellWhoListensAndKeepTypesApart() {
@@ -25,18 +28,19 @@ class LiveEventsTest {
 
         events.publish("tip", 1);
         events.publish("block", 2);
+        now.addAndGet(15_000);
         events.keepAlive();
 
         assertThat(heard)
                 .containsExactly(
-                        new Event("7-0", null, "events follow"),
-                        new Event("7-2", "block", "2"),
-                        new Event("7-2", null, "events follow"));
+                        new SseMessage("7-0", null, "events follow"),
+                        new SseMessage("7-2", "block", "2"),
+                        new SseMessage("7-2", null, "events follow"));
     }
 
     @Test
     void shouldFlashOnlyToThoseWhoNameTheKindAndKeepNothingOfIt() {
-        listen(Set.of(), null);
+        listen(LiveEvents.USUAL_TYPES, null);
         events.flash("arrival", 1);
         assertThat(names()).isEmpty();
 
@@ -56,7 +60,7 @@ class LiveEventsTest {
         events.publish("block", 2);
         events.publish("tip", 3);
 
-        listen(Set.of(), "7-1");
+        listen(LiveEvents.USUAL_TYPES, "7-1");
         events.publish("block", 4);
 
         assertThat(names()).containsExactly("block 2", "tip 3", "block 4");
@@ -70,33 +74,33 @@ class LiveEventsTest {
 
         for (String id : List.of("7-4", "6-1", "7-99999999", "nonsense")) {
             heard.clear();
-            listen(Set.of(), id).cancel();
+            listen(LiveEvents.USUAL_TYPES, id).cancel();
             assertThat(names()).as(id).containsExactly("gap {}");
         }
         heard.clear();
-        listen(Set.of(), "7-5").cancel();
+        listen(LiveEvents.USUAL_TYPES, "7-5").cancel();
         assertThat(names()).hasSize(LiveEvents.MAX_KEPT);
     }
 
     @Test
     void shouldForgetClientsThatLeaveAndBoundThoseThatStay() {
-        listen(Set.of(), null).cancel();
+        listen(LiveEvents.USUAL_TYPES, null).cancel();
         assertThat(events.clientCount()).isZero();
 
         for (int i = 0; i < LiveEvents.MAX_CLIENTS; i++) {
-            listen(Set.of(), null);
+            listen(LiveEvents.USUAL_TYPES, null);
         }
-        assertThatThrownBy(() -> listen(Set.of(), null)).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> listen(LiveEvents.USUAL_TYPES, null)).isInstanceOf(ProblemException.class);
     }
 
     private Cancellable listen(Set<String> types, @Nullable String lastId) {
-        return events.listen(types, lastId).subscribe().with(heard::add);
+        return events.listen(types, lastId, () -> {}).subscribe().with(heard::add);
     }
 
     private List<String> names() {
         return heard.stream()
                 .filter(event -> event.name() != null)
-                .map(event -> Objects.requireNonNull(event.name()) + " " + event.json())
+                .map(event -> Objects.requireNonNull(event.name()) + " " + event.text())
                 .toList();
     }
 }

@@ -16,6 +16,7 @@ import dev.rensa.explorer.passport.PassportBook;
 import dev.rensa.explorer.tree.Agreement;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +46,7 @@ class LiveNetworkTest {
                 new PassportBook(0),
                 System::currentTimeMillis,
                 new Recorder.Limits(3_600_000, 1_000));
-        live = new LiveNetwork(new LiveEvents(new ObjectMapper(), 7), recorder, watch.directory());
+        live = new LiveNetwork(new LiveEvents(new ObjectMapper(), InstantSource.system()), recorder, watch.directory());
     }
 
     @Test

@@ -1,13 +1,11 @@
 package dev.rensa.node.api;
 
-import dev.rensa.protocol.verdict.Rejection;
-import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.limit.MinimumPace;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -38,8 +36,6 @@ class AnswerBudget {
     /** A response no longer counts once this many bytes or fewer are unread. */
     private static final long LOW_BYTES = 64 << 10;
 
-    private static final String RETRY_SECONDS = "1";
-
     private static final Pattern LARGE_RESPONSES =
             Pattern.compile("/chain(/raw|/certificates)?|/headers|/blocks/.*|/accounts/[^/]+/proof");
 
@@ -63,11 +59,7 @@ class AnswerBudget {
     }
 
     private static void refuse(RoutingContext routing) {
-        routing.response().putHeader(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
-        RouteProblems.refuseUnread(
-                routing,
-                HttpProblems.of(new Rejection(
-                        RejectionReason.NOT_READY, "the memory for large responses is in use; try again in a second")));
+        ProblemResponses.sendAndClose(routing, BodyBudget.noRoom("large responses is in use"));
     }
 
     private static long millis() {

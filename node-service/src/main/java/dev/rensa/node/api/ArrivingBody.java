@@ -11,7 +11,7 @@ final class ArrivingBody {
     static final String KEY = ArrivingBody.class.getName();
 
     /** The base time allowance of every body. It ensures that no upload lasts for ever. */
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long BASE_TIMEOUT_MILLIS = 60_000;
 
     private final BodyMemory memory;
     private final @Nullable String address;
@@ -54,7 +54,7 @@ final class ArrivingBody {
     /** Whether the client is too slow and should be disconnected. Call it periodically until the body is complete. */
     synchronized boolean isTooSlow() {
         long now = clock.getAsLong();
-        if (now - begunMillis > PATIENCE_MILLIS + heldBytes * 1_000 / BodyMemory.MIN_BYTES_PER_SECOND) {
+        if (now - begunMillis > BASE_TIMEOUT_MILLIS + heldBytes * 1_000 / BodyMemory.MIN_BYTES_PER_SECOND) {
             return true;
         }
         return pace != null && pace.isTooSlow(now, memory.isCrowded(now), heldBytes);

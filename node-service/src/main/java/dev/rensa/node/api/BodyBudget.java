@@ -1,9 +1,12 @@
 package dev.rensa.node.api;
 
-import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.BodySizeGuard;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.origin.RequestOrigin;
 import io.quarkus.runtime.configuration.MemorySize;
+import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -32,26 +35,33 @@ class BodyBudget {
     /** How long a body still counts after its client disconnected early. The batch may still be in progress. */
     private static final long LEFT_MILLIS = 5_000;
 
-    static final String RETRY_SECONDS = "1";
+    /** After {@link BodySizeGuard} has told the framework the limit of a chunked body. */
+    private static final int BEFORE_THE_BODY = 0;
 
-    /** Runs after the length check ({@link RouteProblems}) and before the body is read. */
-    private static final int BEFORE_ALL_OTHERS = -9_999;
-
-    private final BodyLimits limits;
+    private final BodySizeGuard sizes;
     private final long uncounted;
     private final BodyMemory memory;
 
     BodyBudget(
-            BodyLimits limits,
+            BodySizeGuard sizes,
             ApiSettings settings,
-            @ConfigProperty(name = RouteProblems.MAX_BODY_SETTING) MemorySize maxBody) {
-        this.limits = limits;
+            @ConfigProperty(name = BodySizeGuard.MAX_BODY_SETTING) MemorySize maxBody) {
+        this.sizes = sizes;
         this.uncounted = settings.maxTransactionBodyBytes();
         this.memory = new BodyMemory(LARGEST_BODIES * maxBody.asLongValue());
     }
 
     void register(@Observes Router router) {
-        router.route().order(BEFORE_ALL_OTHERS).handler(this::admit);
+        router.route().order(BodySizeGuard.ORDER + 1).handler(this::admit);
+        router.route().order(BEFORE_THE_BODY).handler(BodyBudget::leaveChunksToTheCounter);
+    }
+
+    /** The framework would end a chunked body that is too large without an explanation. */
+    private static void leaveChunksToTheCounter(RoutingContext context) {
+        if (!context.request().headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+            context.put(VertxHttpRecorder.MAX_REQUEST_SIZE_KEY, Long.MAX_VALUE);
+        }
+        context.next();
     }
 
     private void admit(RoutingContext context) {
@@ -60,24 +70,26 @@ class BodyBudget {
             return;
         }
         String address = address(context);
-        if (memory.hasRoom(address, Math.max(1, RouteProblems.declaredBytes(context)), millis())) {
+        if (memory.hasRoom(address, Math.max(1, BodySizeGuard.declaredBytes(context)), millis())) {
             ArrivingBody body = new ArrivingBody(memory, address, BodyBudget::millis);
             context.put(ArrivingBody.KEY, body);
             demandPace(context, body);
             context.addEndHandler(ended -> giveBack(context, body, ended.succeeded()));
             context.next();
         } else {
-            context.response().putHeader(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
-            RouteProblems.refuseUnread(context, HttpProblems.of(noRoom()));
+            ProblemResponses.sendAndClose(context, noRoom());
         }
     }
 
-    /** The error for a body that does not fit into the budget. */
-    static Rejection noRoom() {
-        return new Rejection(
-                RejectionReason.NOT_READY,
-                "the memory for request bodies is in use (twice " + RouteProblems.MAX_BODY_SETTING
-                        + ", at most half of it per address); try again in a second");
+    /** The problem of a body that does not fit into the budget. */
+    static ProblemException noRoom() {
+        return noRoom("request bodies is in use (twice " + BodySizeGuard.MAX_BODY_SETTING
+                + ", at most half of it per address)");
+    }
+
+    static ProblemException noRoom(String what) {
+        return new ProblemException(RejectionReason.NOT_READY, "the memory for " + what + "; try again in a second")
+                .withHeader("Retry-After", 1);
     }
 
     /** The client's address; null for loopback, which all local clients share. */
@@ -93,8 +105,8 @@ class BodyBudget {
     /** The maximum size of a body. For a chunked body, this is the limit of its path. */
     private long bytes(RoutingContext context) {
         return context.request().headers().contains(HttpHeaders.TRANSFER_ENCODING)
-                ? limits.of(context.request().path()).bytes()
-                : RouteProblems.declaredBytes(context);
+                ? sizes.limit(context).bytes()
+                : BodySizeGuard.declaredBytes(context);
     }
 
     private static void giveBack(RoutingContext context, ArrivingBody body, boolean answered) {

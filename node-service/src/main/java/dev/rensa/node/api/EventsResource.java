@@ -13,7 +13,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -69,18 +68,7 @@ public class EventsResource {
                     String lastId) {
         // A proxy such as nginx would keep events back until its buffer is full.
         request.response().putHeader("X-Accel-Buffering", "no");
-        return Multi.createFrom()
-                .publisher(stream.listen(
-                        EventType.parse(types),
-                        Optional.ofNullable(lastId),
-                        () -> request.connection().close()))
-                .map(sent -> write(sse, sent));
-    }
-
-    private static OutboundSseEvent write(Sse sse, EventFeed.Sent sent) {
-        OutboundSseEvent.Builder event = sse.newEventBuilder().id(sent.id());
-        return sent.name() == null
-                ? event.comment(sent.text()).build()
-                : event.name(sent.name()).data(String.class, sent.text()).build();
+        return stream.listen(EventType.parse(types), lastId, () -> request.connection().close())
+                .map(message -> message.toEvent(sse));
     }
 }

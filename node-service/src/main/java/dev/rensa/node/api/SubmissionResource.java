@@ -15,7 +15,6 @@ import dev.rensa.protocol.api.SubmissionView.DryRunView;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.common.annotation.NonBlocking;
@@ -56,7 +55,6 @@ public class SubmissionResource implements SubmissionApi {
     @Override
     @NonBlocking
     public CompletionStage<SubmissionView> submitRaw(byte[] bytes, boolean dryRun) {
-        requireSmall(bytes.length);
         return submit(TransactionRequests.ofBytes(bytes), dryRun);
     }
 
@@ -74,16 +72,6 @@ public class SubmissionResource implements SubmissionApi {
 
     private CompletionStage<BatchView> submit(SubmittedBatch batch) {
         return submissions.submitAll(batch.transactions()).thenApply(admissions -> view(batch, admissions));
-    }
-
-    /** Refuses a body that cannot be a single transaction before it is parsed. */
-    void requireSmall(long bodyBytes) {
-        if (bodyBytes > settings.maxTransactionBodyBytes()) {
-            throw new ProblemException(
-                    RejectionReason.BODY_TOO_LARGE,
-                    "the body has " + bodyBytes + " bytes; the limit for a transaction is "
-                            + settings.maxTransactionBodyBytes() + " (rensa.api.max-transaction-body)");
-        }
     }
 
     private CompletionStage<SubmissionView> submit(Transaction transaction, boolean dryRun) {

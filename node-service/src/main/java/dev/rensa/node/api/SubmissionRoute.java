@@ -3,11 +3,11 @@ package dev.rensa.node.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import dev.rensa.node.chain.StorageException;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TransactionRequest;
-import dev.rensa.service.http.ProblemException;
-import dev.rensa.service.origin.RequestOrigin;
+import dev.rensa.service.http.BodySizeGuard;
+import dev.rensa.service.http.ProblemMappers;
+import dev.rensa.service.http.ProblemResponses;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -16,24 +16,22 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
-import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 
 /**
  * Serves the usual form of {@code POST /transactions} without Jakarta REST, whose filters and content negotiation cost
  * more than parsing and admitting the transaction. Every other form, and every invalid body, continues to
- * {@link SubmissionResource} through Jakarta REST.
+ * {@link SubmissionResource} through Jakarta REST. The guards for size, method and origin have run before both.
  */
 @ApplicationScoped
 class SubmissionRoute {
 
-    /** After the framework's filters and the body limits, and before Jakarta REST. */
+    /** After the framework's filters and the guards, and before Jakarta REST. */
     private static final int ORDER = 0;
 
-    private static final String PATH = "/transactions";
+    static final String PATH = "/transactions";
 
     private static final Set<String> JSON_TYPES =
             Set.of("application/json", "application/json; charset=utf-8", "application/json;charset=utf-8");
@@ -42,22 +40,13 @@ class SubmissionRoute {
     private static final String RESPONSE_TYPE = "application/json;charset=UTF-8";
 
     private final SubmissionResource submissions;
-    private final BrowserGuard browsers;
     private final ProblemMappers problems;
-    private final long maxBodyBytes;
     private final ObjectMapper json;
     private final ObjectReader requests;
 
-    SubmissionRoute(
-            SubmissionResource submissions,
-            BrowserGuard browsers,
-            ProblemMappers problems,
-            ApiSettings settings,
-            ObjectMapper json) {
+    SubmissionRoute(SubmissionResource submissions, ProblemMappers problems, ObjectMapper json) {
         this.submissions = submissions;
-        this.browsers = browsers;
         this.problems = problems;
-        this.maxBodyBytes = settings.maxTransactionBodyBytes();
         this.json = json;
         this.requests = json.readerFor(TransactionRequest.class);
     }
@@ -73,23 +62,20 @@ class SubmissionRoute {
         });
     }
 
-    private boolean isUsual(RoutingContext routing) {
+    private static boolean isUsual(RoutingContext routing) {
         HttpServerRequest request = routing.request();
-        long length = RouteProblems.declaredBytes(routing);
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         String accept = request.getHeader(HttpHeaders.ACCEPT);
         // The router also matches other spellings of the path. Each would become a label of the HTTP metrics.
         return request.uri().equals(PATH)
-                && length > 0
-                && length <= maxBodyBytes
+                && BodySizeGuard.declaredBytes(routing) > 0
                 && !routing.body().available()
                 && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
                 && !request.headers().contains(HttpHeaders.CONTENT_ENCODING)
                 && !request.headers().contains(HttpHeaders.EXPECT)
                 && type != null
                 && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT))
-                && (accept == null || ACCEPTS.contains(accept))
-                && browsers.judge(RequestOrigin.of(request)).isEmpty();
+                && (accept == null || ACCEPTS.contains(accept));
     }
 
     @SuppressWarnings("deprecation") // Vert.x has no other public way to pass on a body that was read.
@@ -100,9 +86,9 @@ class SubmissionRoute {
                     .submit(requests.<TransactionRequest>readValue(body.getBytes()), false)
                     .whenComplete((view, failure) -> loop.runOnContext(_ -> {
                         if (failure == null) {
-                            respond(routing, 200, RESPONSE_TYPE, view);
+                            respond(routing, view);
                         } else {
-                            refuse(routing, failure);
+                            ProblemResponses.send(routing, problems.problem(failure));
                         }
                     }));
         } catch (IOException | RuntimeException e) {
@@ -112,20 +98,10 @@ class SubmissionRoute {
         }
     }
 
-    private void refuse(RoutingContext routing, Throwable failure) {
-        Response problem = switch (failure instanceof CompletionException ? failure.getCause() : failure) {
-            case ProblemException e -> problems.map(e);
-            case StorageException e -> problems.map(e);
-            case null, default -> problems.map(new IllegalStateException(failure));
-        };
-        respond(routing, problem.getStatus(), Problem.MEDIA_TYPE, problem.getEntity());
-    }
-
-    private void respond(RoutingContext routing, int status, String type, Object body) {
+    private void respond(RoutingContext routing, Object body) {
         try {
             routing.response()
-                    .setStatusCode(status)
-                    .putHeader(HttpHeaders.CONTENT_TYPE, type)
+                    .putHeader(HttpHeaders.CONTENT_TYPE, RESPONSE_TYPE)
                     .end(Buffer.buffer(json.writeValueAsBytes(body)));
         } catch (JsonProcessingException e) {
             routing.fail(e);

@@ -9,6 +9,7 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.service.http.JsonProblems;
 import dev.rensa.service.http.ProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
         } catch (ProblemException e) {
             reject(index, e.rejection());
         } catch (JsonProcessingException e) {
-            reject(index, JsonProblems.of(e));
+            reject(index, JsonProblems.of(e).rejection());
         } catch (IOException e) {
             throw new IllegalStateException("could not read from a byte array", e);
         }

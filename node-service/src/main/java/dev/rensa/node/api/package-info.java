@@ -1,8 +1,7 @@
 /// The node's REST resources and event stream.
 ///
-/// **Clients of the event stream share one buffer** and read it at their own speed. A slow client costs nothing
-/// until it is behind the end of the buffer, and a client that reconnects is treated in the same way. Events
-/// are created on a separate thread, and only for types that a client has requested recently.
+/// **Events cost the writer thread little.** They are created on a separate thread, and only for types that a client
+/// has requested recently.
 ///
 /// **Limits apply to all requests together.** Request bodies take memory as they arrive, so a client that sends
 /// nothing blocks no other client. Large responses use one of four slots. While other clients wait, a client must

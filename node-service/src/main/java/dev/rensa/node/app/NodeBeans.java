@@ -1,7 +1,6 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.ApiSettings;
-import dev.rensa.node.api.EventLimits;
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.LabControl;
 import dev.rensa.node.api.Miner;
@@ -11,6 +10,7 @@ import dev.rensa.node.api.Submissions;
 import dev.rensa.node.api.ValidatorControl;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.mempool.Mempool;
+import dev.rensa.service.http.event.EventLimits;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.Startup;

@@ -1,7 +1,6 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.ApiSettings;
-import dev.rensa.node.api.EventLimits;
 import dev.rensa.node.api.NodeFacts;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.peer.NodeIdentity;
@@ -15,6 +14,7 @@ import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.http.event.EventLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ class ApiDocumentTest {
     @Test
     void shouldShowTheTransactionOfTheProtocolAsJson() throws IOException {
         ObjectMapper json = new ObjectMapper();
-        new StrictJson().customize(json);
+        new NodeHttp(() -> new ApiSettings(Optional.empty(), 1_000, 10, Set.of())).customize(json);
         String example = only("api-node.md", "```json\n(.*?)```");
         String id = only("protocol.md", "(?m)^id +([0-9a-f]{64})$");
 

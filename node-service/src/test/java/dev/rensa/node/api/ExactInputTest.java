@@ -205,7 +205,7 @@ class ExactInputTest {
     void shouldListTheMediaTypesThatItAccepts(String path, String types) {
         expectProblem(post("text/plain", "x", path), 415, "unsupported-media-type")
                 .header("Accept", equalTo(types))
-                .body("detail", containsString(types));
+                .body("detail", containsString(types.replace(", ", " or ")));
     }
 
     @Test

@@ -1,4 +1,11 @@
 /// The HTTP layer of all three services.
+///
+/// **A service states its differences in one bean,** which implements [HttpRules]. Everything else in this package
+/// installs itself. A request passes [BodySizeGuard] and [MethodGuard] before Jakarta REST sees it, and [CallGuard]
+/// once its resource method is known. [ProblemMappers] turns every exception into a problem document.
+///
+/// **The resource methods are the only list of routes.** [Routes] reads their annotations, so a new path or query
+/// parameter needs no entry anywhere else.
 @NullMarked
 package dev.rensa.service.http;
 

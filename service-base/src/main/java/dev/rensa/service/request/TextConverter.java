@@ -1,9 +1,8 @@
 package dev.rensa.service.request;
 
-import dev.rensa.protocol.api.Problem;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ParamConverter;
 import java.util.function.Function;
 
@@ -16,19 +15,12 @@ public record TextConverter<T>(Function<String, ?> parser) implements ParamConve
             return (T) parser.apply(text);
         } catch (ProblemException e) {
             // Jakarta REST answers any other exception of a converter with 404.
-            throw new WebApplicationException(response(e.problem()));
+            throw new WebApplicationException(ProblemResponses.of(e));
         }
     }
 
     @Override
     public String toString(T value) {
         return String.valueOf(value);
-    }
-
-    static Response response(Problem problem) {
-        return Response.status(problem.status())
-                .type(Problem.MEDIA_TYPE)
-                .entity(problem)
-                .build();
     }
 }

@@ -3,6 +3,8 @@ package dev.rensa.service.request;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.description.Choices;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import io.quarkus.arc.DefaultBean;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -52,10 +54,10 @@ public class ViolationMapper implements ExceptionMapper<ConstraintViolationExcep
     /** Violations have no order. The same request must get the same answer. */
     @Override
     public Response toResponse(ConstraintViolationException e) {
-        return TextConverter.response(e.getConstraintViolations().stream()
+        return ProblemResponses.of(new ProblemException(e.getConstraintViolations().stream()
                 .map(this::problem)
                 .min(Comparator.comparing(problem -> String.valueOf(problem.detail())))
-                .orElseThrow());
+                .orElseThrow()));
     }
 
     private Problem problem(ConstraintViolation<?> violation) {

@@ -1,6 +1,9 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.protocol.api.Problem;
+import dev.rensa.service.http.MethodGuard;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
+import dev.rensa.service.origin.BrowserGuard;
 import dev.rensa.service.origin.RequestOrigin;
 import dev.rensa.wallet.access.AddressGroup;
 import dev.rensa.wallet.access.ApiKey;
@@ -8,16 +11,16 @@ import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.KeySecret;
 import dev.rensa.wallet.access.KnownTokens;
 import dev.rensa.wallet.access.RateLimiter;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.Json;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.util.Optional;
 
-/** Checks the origin and the rate limit of every API request before it is processed. */
+/** Checks the origin, the rate limit and the headers of every request before it is processed. */
 @Singleton
 class AccessGuard {
 
@@ -26,6 +29,8 @@ class AccessGuard {
 
     private final AccessSettings settings;
     private final KeyRing ring;
+    private final BrowserGuard browsers;
+
     /** A token counts as anonymous until it is verified. */
     private final KnownTokens tokens = new KnownTokens();
 
@@ -37,6 +42,7 @@ class AccessGuard {
     AccessGuard(AccessSettings settings, KeyRing ring) {
         this.settings = settings;
         this.ring = ring;
+        this.browsers = new BrowserGuard(settings.allowedHosts(), "rensa.wallet.access.allowed-hosts", false);
     }
 
     void install(@Observes Filters filters) {
@@ -45,52 +51,39 @@ class AccessGuard {
 
     private void check(RoutingContext request) {
         RequestOrigin origin = RequestOrigin.of(request.request());
-        if (ring.isOpen() && !origin.isOfThisMachine()) {
-            refuse(
-                    request,
-                    403,
-                    "loopback-only",
-                    "this wallet has no API key yet and accepts only direct requests from its own machine: "
-                            + "create a key there with POST /keys, or set rensa.wallet.access.admin-key");
-            return;
-        }
-        Optional<String> foreign = judge(origin, reads(request.request().method()));
-        if (foreign.isPresent()) {
-            refuse(request, 403, "foreign-origin", foreign.get());
-            return;
-        }
-        long waitSeconds = count(request, origin.address());
-        if (waitSeconds > 0) {
-            request.response().putHeader(HttpHeaders.RETRY_AFTER, Long.toString(waitSeconds));
-            refuse(
-                    request,
-                    429,
-                    "too-many-requests",
-                    "rate limit exceeded (rensa.wallet.access.requests-per-second, …unknown-per-second): "
-                            + "try again in " + waitSeconds + " s");
-            return;
-        }
-        request.next();
+        refusal(origin, request.request())
+                .or(() -> overLimit(count(request, origin.address())))
+                .or(() -> secondKey(request.request()))
+                .ifPresentOrElse(problem -> ProblemResponses.send(request, problem), request::next);
     }
 
-    /**
-     * Prevents other sites from using the wallet through a user's browser. The host check also covers reads, because a
-     * site that owns the host name could see the responses.
-     */
-    private Optional<String> judge(RequestOrigin origin, boolean reads) {
-        if (!reads && origin.lostPortAtProxy()) {
-            return Optional.of("a proxy dropped the port from the Host header, so the request appears to come from "
-                    + "another origin: forward the whole header (nginx: proxy_set_header Host $http_host)");
+    private Optional<ProblemException> refusal(RequestOrigin origin, HttpServerRequest request) {
+        if (ring.isOpen() && !origin.isOfThisMachine()) {
+            return Optional.of(new ProblemException(
+                    WalletProblem.LOOPBACK_ONLY,
+                    "this wallet has no API key yet and accepts only direct requests from its own machine: "
+                            + "create a key there with POST /keys, or set rensa.wallet.access.admin-key"));
         }
-        if (!reads && origin.isOfForeignPage()) {
-            return Optional.of("requests from web pages of another origin are not allowed: call the wallet directly, "
-                    + "without an Origin header");
+        return browsers.refusal(origin, MethodGuard.reads(request));
+    }
+
+    private static Optional<ProblemException> overLimit(long waitSeconds) {
+        if (waitSeconds == 0) {
+            return Optional.empty();
         }
-        if (origin.isUnderForeignName(settings.allowedHosts())) {
-            return Optional.of("the Host header of this local request names an unknown host: use localhost, or add the"
-                    + " name to rensa.wallet.access.allowed-hosts");
-        }
-        return Optional.empty();
+        return Optional.of(new ProblemException(
+                        WalletProblem.TOO_MANY_REQUESTS,
+                        "rate limit exceeded (rensa.wallet.access.requests-per-second, …unknown-per-second): "
+                                + "try again in " + waitSeconds + " s")
+                .withHeader(HttpHeaders.RETRY_AFTER, waitSeconds));
+    }
+
+    /** The framework would use the first of several values. */
+    private static Optional<ProblemException> secondKey(HttpServerRequest request) {
+        String name = WalletInputs.IDEMPOTENCY_KEY;
+        return request.headers().getAll(name).size() > 1
+                ? Optional.of(ProblemException.malformed("the header `" + name + "` is given twice"))
+                : Optional.empty();
     }
 
     private long count(RoutingContext request, String address) {
@@ -120,16 +113,5 @@ class AccessGuard {
         } else if (request.response().getStatusCode() == UNAUTHORIZED) {
             tokens.learn(token, false);
         }
-    }
-
-    private static boolean reads(HttpMethod method) {
-        return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    }
-
-    private static void refuse(RoutingContext request, int status, String code, String detail) {
-        request.response()
-                .setStatusCode(status)
-                .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-                .end(Json.encode(Problem.of(status, code, detail)));
     }
 }

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.wallet.access.AccessRefusedException;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.ForbiddenException;
 import io.quarkus.security.UnauthorizedException;
@@ -8,7 +10,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Problem documents for failed authentication and authorisation. */
+/** Problem documents for failed authentication and authorisation, which the framework would map itself. */
 class AccessProblems {
 
     private static final String CHALLENGE = "ApiKey realm=\"rensa-wallet\"";
@@ -16,7 +18,7 @@ class AccessProblems {
     @ServerExceptionMapper
     Response unknown(UnauthorizedException e) {
         return challenge(
-                "credentials-required",
+                WalletProblem.CREDENTIALS_REQUIRED,
                 "this call needs an API key in the header " + AccessSettings.KEY_HEADER
                         + ", or a token if OIDC is enabled");
     }
@@ -24,26 +26,19 @@ class AccessProblems {
     @ServerExceptionMapper
     Response wrong(AuthenticationFailedException e) {
         return challenge(
-                "credentials-refused",
-                "the API key or token is not valid here: it may be mistyped, revoked or" + " expired");
+                WalletProblem.CREDENTIALS_REFUSED,
+                "the API key or token is not valid here: it may be mistyped, revoked or expired");
     }
 
     @ServerExceptionMapper
     Response forbidden(ForbiddenException e) {
-        return ProblemMappers.answer(
-                403,
-                "role-missing",
-                "this caller's role does not allow this call: /q/openapi names" + " the role that each call needs");
+        return ProblemResponses.of(new ProblemException(
+                WalletProblem.ROLE_MISSING,
+                "this caller's role does not allow this call: /q/openapi names the role that each call needs"));
     }
 
-    @ServerExceptionMapper
-    Response refused(AccessRefusedException e) {
-        return ProblemMappers.answer(409, e.code(), String.valueOf(e.getMessage()));
-    }
-
-    private static Response challenge(String code, String detail) {
-        return Response.fromResponse(ProblemMappers.answer(401, code, detail))
-                .header(HttpHeaders.WWW_AUTHENTICATE, CHALLENGE)
-                .build();
+    private static Response challenge(WalletProblem code, String detail) {
+        return ProblemResponses.of(
+                new ProblemException(code, detail).withHeader(HttpHeaders.WWW_AUTHENTICATE, CHALLENGE));
     }
 }

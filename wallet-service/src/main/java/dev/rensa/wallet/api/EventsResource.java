@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.event.SseMessage;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
@@ -40,7 +41,6 @@ public class EventsResource {
     private static final String TRANSFER = "transfer";
     private static final String RECEIVED = "received";
     private static final String CHAIN = "chain";
-    private static final String GAP = "gap";
 
     private final TransferStreams streams;
     private final Presenter presenter;
@@ -128,16 +128,16 @@ public class EventsResource {
     }
 
     private OutboundSseEvent write(Sse sse, TransferStreams.Line line) {
-        OutboundSseEvent.Builder event = sse.newEventBuilder().id(line.place().toString());
-        if (line.gap()) {
-            return event.name(GAP).data(String.class, EventViews.GAP).build();
+        String id = line.place().toString();
+        if (line.notice() == null) {
+            return (line.gap() ? SseMessage.gap(id, EventViews.GAP) : SseMessage.heartbeat(id)).toEvent(sse);
         }
-        return line.notice() == null
-                ? event.comment("events follow").build()
-                : event.name(name(line.notice()))
-                        .mediaType(MediaType.APPLICATION_JSON_TYPE)
-                        .data(EventViews.WalletEvent.class, presenter.step(line.notice()))
-                        .build();
+        return sse.newEventBuilder()
+                .id(id)
+                .name(name(line.notice()))
+                .mediaType(MediaType.APPLICATION_JSON_TYPE)
+                .data(EventViews.WalletEvent.class, presenter.step(line.notice()))
+                .build();
     }
 
     private static String name(Notice notice) {

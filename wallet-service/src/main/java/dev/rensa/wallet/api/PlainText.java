@@ -4,11 +4,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
-import dev.rensa.protocol.api.Problem;
-import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemResponses;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.Json;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -40,13 +38,10 @@ class PlainText {
 
     private static void check(RoutingContext request) {
         if (request.request().uri().contains("%00")) {
-            request.response()
-                    .setStatusCode(400)
-                    .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-                    .end(Json.encode(Problem.of(400, RejectionReason.MALFORMED_REQUEST.code(), "the path or query " + FORBIDDEN)));
-            return;
+            ProblemResponses.send(request, ProblemException.malformed("the path or query " + FORBIDDEN));
+        } else {
+            request.next();
         }
-        request.next();
     }
 
     /** Deserialises JSON strings. */
@@ -63,7 +58,8 @@ class PlainText {
         public @Nullable String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
             String text = StringDeserializer.instance.deserialize(parser, context);
             if (text != null && isForbidden(text)) {
-                throw context.weirdStringException(text, String.class, FORBIDDEN);
+                String field = parser.currentName();
+                throw ProblemException.malformed((field == null ? "a text " : "the field `" + field + "` ") + FORBIDDEN);
             }
             return text;
         }

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +39,14 @@ public final class TransferStreams implements AutoCloseable {
     private static final int MAX_READS = 2;
 
     /** Lines that a listener may request in advance. A connection requests them one at a time. */
-    private static final int MAX_ASKED = 1_000_000;
+    private static final int MAX_DEMAND = 1_000_000;
 
     /** A listener that reads nothing for this long is disconnected. It can resume from its position. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long STALL_SECONDS = 60;
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
-    private static final System.Logger LOG = System.getLogger(TransferStreams.class.getName());
+    private static final Logger LOG = Logger.getLogger(TransferStreams.class);
 
     private final TransferFeed feed;
     private final long heartbeatMillis;
@@ -103,24 +104,24 @@ public final class TransferStreams implements AutoCloseable {
                     "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_A_CALLER
                             + " per caller): try again later");
         }
-        Semaphore asked = new Semaphore(0);
+        Semaphore demand = new Semaphore(0);
         return Multi.createFrom()
                 .<Line>emitter(
                         emitter -> {
-                            if (!seat(who.name())) {
+                            if (!acquireSlot(who.name())) {
                                 // Another listener took the last slot after the check.
                                 emitter.complete();
                                 return;
                             }
                             Thread thread = Thread.ofVirtual()
                                     .name("transfer-listener")
-                                    .unstarted(() -> serve(new Listener(emitter, asked, filter, who), after));
+                                    .unstarted(() -> serve(new Listener(emitter, demand, filter, who), after));
                             emitter.onTermination(thread::interrupt);
                             thread.start();
                         },
                         BackPressureStrategy.IGNORE)
                 .onRequest()
-                .invoke(count -> asked.release((int) Math.min(count, MAX_ASKED - asked.availablePermits())));
+                .invoke(count -> demand.release((int) Math.min(count, MAX_DEMAND - demand.availablePermits())));
     }
 
     private boolean hasRoom(String name) {
@@ -130,7 +131,7 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     /** Acquires a slot, which is released when the stream ends. */
-    private boolean seat(String name) {
+    private boolean acquireSlot(String name) {
         synchronized (listeners) {
             boolean room = hasRoom(name);
             if (room) {
@@ -140,17 +141,17 @@ public final class TransferStreams implements AutoCloseable {
         }
     }
 
-    private void leave(String name) {
+    private void releaseSlot(String name) {
         synchronized (listeners) {
             listeners.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1);
         }
     }
 
     private record Listener(
-            MultiEmitter<? super Line> emitter, Semaphore asked, TransferFeed.Filter filter, Caller.Standing who) {
+            MultiEmitter<? super Line> emitter, Semaphore demand, TransferFeed.Filter filter, Caller.Standing who) {
         /** False if the listener does not read. */
-        boolean tell(Line line) throws InterruptedException {
-            if (!asked.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        boolean send(Line line) throws InterruptedException {
+            if (!demand.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
                 return false;
             }
             emitter.emit(line);
@@ -161,18 +162,18 @@ public final class TransferStreams implements AutoCloseable {
     private void serve(Listener listener, @Nullable EventPosition after) {
         try {
             End end = end();
-            tell(end);
+            announce(end);
             Optional<EventPosition> resumed = Optional.ofNullable(after).flatMap(place -> place.within(feed));
             EventPosition from = resumed.orElseGet(() -> EventPosition.in(feed, end.sequence()));
-            if (listener.tell(new Line(from, null, after != null && resumed.isEmpty()))) {
+            if (listener.send(new Line(from, null, after != null && resumed.isEmpty()))) {
                 follow(listener, from);
             }
         } catch (InterruptedException e) {
-            LOG.log(System.Logger.Level.DEBUG, "an event stream was closed by its client");
+            LOG.debug("an event stream was closed by its client");
         } catch (DatabaseException e) {
-            LOG.log(System.Logger.Level.DEBUG, "closing an event stream because the database is unavailable", e);
+            LOG.debug("closing an event stream because the database is unavailable", e);
         } finally {
-            leave(listener.who().name());
+            releaseSlot(listener.who().name());
             listener.emitter().complete();
         }
     }
@@ -192,7 +193,7 @@ public final class TransferStreams implements AutoCloseable {
             if (!reading.continues()) {
                 // The database went back. The page may come from either log, and the number belongs to the old one.
                 place = EventPosition.in(feed, feed.last());
-                if (!listener.tell(new Line(place, null, true))) {
+                if (!listener.send(new Line(place, null, true))) {
                     return;
                 }
                 sentNanos = System.nanoTime();
@@ -200,7 +201,7 @@ public final class TransferStreams implements AutoCloseable {
             }
             for (Notice notice : page.notices()) {
                 EventPosition at = new EventPosition(reading.epoch() + notice.atMillis(), notice.sequence());
-                if (!listener.tell(new Line(at, notice, false))) {
+                if (!listener.send(new Line(at, notice, false))) {
                     return;
                 }
                 sentNanos = System.nanoTime();
@@ -211,7 +212,7 @@ public final class TransferStreams implements AutoCloseable {
                 awaitBeyond(new End(reading.epoch(), place.sequence()));
             }
             if (System.nanoTime() - sentNanos >= TimeUnit.MILLISECONDS.toNanos(heartbeatMillis)) {
-                if (!listener.tell(new Line(place, null, false))) {
+                if (!listener.send(new Line(place, null, false))) {
                     return;
                 }
                 sentNanos = System.nanoTime();
@@ -261,17 +262,17 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     private void watch() throws InterruptedException {
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(POLL_MILLIS);
         try {
             if (listenerCount() > 0) {
-                tell(end());
+                announce(end());
             }
         } catch (DatabaseException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the log of transfers could not be read", e);
+            LOG.debug("the log of transfers could not be read", e);
         }
     }
 
-    private void tell(End now) {
+    private void announce(End now) {
         lock.lock();
         try {
             if (!now.equals(latest)) {

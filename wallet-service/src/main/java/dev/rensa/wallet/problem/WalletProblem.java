@@ -18,6 +18,7 @@ public enum WalletProblem implements ProblemCode {
     OTHER_PERSON(403),
     ROLE_MISSING(403),
     SAME_PERSON(403),
+    WRONG_PASSPHRASE(403),
     WRONG_SECRET(403),
 
     FAUCET_OFF(404),
@@ -35,12 +36,14 @@ public enum WalletProblem implements ProblemCode {
     APPROVAL_RESTORED(409),
     CHANGED_MEANWHILE(409),
     DECIDED(409),
+    NOT_CHANGEABLE(409),
     OTHER_NETWORK(409),
     PERMITS_EVERYBODY(409),
     TOO_MANY_ACCOUNTS(409),
     TOO_MANY_CONTACTS(409),
     TOO_MANY_WEBHOOKS(409),
     WALLET_EXISTS(409),
+    WALLET_NOT_EMPTY(409),
     WATCH_ONLY(409),
 
     HOST_NOT_ALLOWED(422),
@@ -58,10 +61,12 @@ public enum WalletProblem implements ProblemCode {
     VAULT_FAILURE(500),
 
     BUSY(503),
+    HELD_ELSEWHERE(503),
     NO_ANSWER_IN_TIME(503),
     NO_NODE(503),
     TOO_MANY_APPROVALS(503),
-    TOO_MANY_LISTENERS(503);
+    TOO_MANY_LISTENERS(503),
+    TOO_MANY_OPEN_TRANSFERS(503);
 
     private final int status;
 

@@ -121,7 +121,7 @@ class ExactRequestsApiTest {
     @ParameterizedTest
     @CsvSource({
         "/wallets, application/json",
-        "/wallets/faucet/payouts, application/json or text/csv",
+        "/wallets/faucet/payouts, application/json or " + WorkbookResource.XLSX + " or text/csv",
         "/restore, multipart/form-data"
     })
     void shouldTellWhichTypesOfBodiesAPathTakes(String path, String types) {
@@ -131,7 +131,7 @@ class ExactRequestsApiTest {
                 .then()
                 .statusCode(415)
                 .header("Accept", types.replace(" or ", ", "))
-                .body("detail", equalTo("send the body as " + types));
+                .body("detail", containsString("send the body as " + types + ","));
     }
 
     @Test

@@ -1,0 +1,114 @@
+package dev.rensa.explorer.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import dev.rensa.protocol.api.NodeApi;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.http.HttpRules;
+import dev.rensa.service.http.JsonProblems;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.QueryRules;
+import dev.rensa.service.http.StatusProblems;
+import dev.rensa.service.http.StrictJson;
+import dev.rensa.service.origin.RequestOrigin;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.WebApplicationException;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The explorer's rules for the HTTP layer. Its problem codes are in {@link ExplorerProblem}. */
+@Singleton
+class ExplorerHttp implements HttpRules {
+
+    /** The search has its own message for an empty {@code q}. */
+    private static final QueryRules QUERIES = new QueryRules(
+            QueryRules.Names.DECLARED_ONLY,
+            (name, value) -> value.isEmpty() && !name.equals("q"),
+            ExplorerProblem.EMPTY_PARAMETER,
+            ExplorerProblem.REPEATED_PARAMETER);
+
+    private final Provider<AdminSettings> admin;
+
+    ExplorerHttp(Provider<AdminSettings> admin) {
+        this.admin = admin;
+    }
+
+    @Override
+    public String service() {
+        return "explorer";
+    }
+
+    /**
+     * Unknown fields in node responses are ignored, because nodes may be newer. Those in requests are refused, because
+     * a misspelt duration would make a command permanent.
+     */
+    @Override
+    public void customize(ObjectMapper json) {
+        StrictJson.configure(json, Set.of(StrictJson.Tolerance.UNKNOWN_FIELDS));
+        json.addHandler(new UnknownRequestFields());
+    }
+
+    @Override
+    public QueryRules queries() {
+        return QUERIES;
+    }
+
+    @Override
+    public boolean isApi(String path) {
+        return path.equals("/api") || path.startsWith("/api/");
+    }
+
+    @Override
+    public void requireAdmin(HttpServerRequest request) {
+        admin.get().require(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+    }
+
+    @Override
+    public @Nullable ProblemException refusal(Throwable e) {
+        return switch (e) {
+            case JsonProcessingException json ->
+                new ProblemException(ExplorerProblem.INVALID_BODY, JsonProblems.of(json).rejection().detail());
+            case WebApplicationException refused
+            when refused.getResponse().getStatus() == 400 ->
+                new ProblemException(ExplorerProblem.BAD_REQUEST, "The request cannot be read.");
+            // The client has disconnected.
+            case IOException _ -> StatusProblems.unreadable();
+            default -> null;
+        };
+    }
+
+    @Override
+    public @Nullable ProblemException failure(Throwable e) {
+        return e instanceof DatabaseException
+                ? new ProblemException(
+                        ExplorerProblem.INDEX_UNAVAILABLE, "The explorer's database does not answer; its log says why.")
+                : null;
+    }
+
+    private static final class UnknownRequestFields extends DeserializationProblemHandler {
+        @Override
+        public boolean handleUnknownProperty(
+                DeserializationContext context,
+                JsonParser parser,
+                @Nullable JsonDeserializer<?> deserializer,
+                Object beanOrClass,
+                String name)
+                throws IOException {
+            Class<?> type = beanOrClass instanceof Class<?> named ? named : beanOrClass.getClass();
+            if (type.getEnclosingClass() == LabRequests.class) {
+                Collection<Object> known = deserializer == null ? null : deserializer.getKnownPropertyNames();
+                throw UnrecognizedPropertyException.from(parser, beanOrClass, name, known);
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.rensa.node.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.node.chain.StorageException;
+import dev.rensa.protocol.api.NodeApi;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.BodySizeGuard;
+import dev.rensa.service.http.HttpProblem;
+import dev.rensa.service.http.HttpRules;
+import dev.rensa.service.http.MethodGuard;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.ProblemMappers;
+import dev.rensa.service.http.ProblemResponses;
+import dev.rensa.service.http.QueryRules;
+import dev.rensa.service.http.StatusProblems;
+import dev.rensa.service.http.StrictJson;
+import dev.rensa.service.http.StrictJson.Tolerance;
+import dev.rensa.service.origin.AdminKey;
+import dev.rensa.service.origin.BrowserGuard;
+import dev.rensa.service.origin.RequestOrigin;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The node's rules for the HTTP layer. Its problem codes are the protocol's {@link RejectionReason}s. */
+@Singleton
+class NodeHttp implements HttpRules {
+
+    /** A mistyped {@code dryRun} must not submit a transaction. */
+    private static final QueryRules QUERIES = new QueryRules(
+            QueryRules.Names.STRICT,
+            (_, value) -> value.isEmpty(),
+            HttpProblem.MALFORMED_REQUEST,
+            HttpProblem.MALFORMED_REQUEST);
+
+    private final Provider<ApiSettings> settings;
+
+    NodeHttp(Provider<ApiSettings> settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Guards every call against web pages, including those of {@link SubmissionRoute}. The wallet calls nodes by
+     * address, also through a sidecar on loopback. The API description under {@code /q/} is public.
+     */
+    void guardAgainstPages(@Observes Router router) {
+        BrowserGuard guard = new BrowserGuard(settings.get().allowedHosts(), "rensa.api.allowed-hosts", true);
+        router.route()
+                .order(MethodGuard.ORDER + 1)
+                .handler(context -> guard.refusal(
+                                RequestOrigin.of(context.request()), MethodGuard.reads(context.request()))
+                        .filter(_ -> !context.normalizedPath().startsWith("/q/"))
+                        .ifPresentOrElse(problem -> ProblemResponses.send(context, problem), context::next));
+    }
+
+    @Override
+    public String service() {
+        return "node";
+    }
+
+    @Override
+    public void customize(ObjectMapper json) {
+        StrictJson.configure(json, Set.of(Tolerance.SCALARS_AS_TEXT, Tolerance.BLANK_AS_NULL));
+    }
+
+    @Override
+    public QueryRules queries() {
+        return QUERIES;
+    }
+
+    @Override
+    public Optional<BodySizeGuard.Limit> bodyLimit(String path) {
+        return path.equals(SubmissionRoute.PATH)
+                ? Optional.of(new BodySizeGuard.Limit(
+                        settings.get().maxTransactionBodyBytes(), "rensa.api.max-transaction-body"))
+                : Optional.empty();
+    }
+
+    @Override
+    public void requireAdmin(HttpServerRequest request) {
+        new AdminKey(settings.get().adminKey(), "rensa.admin-key")
+                .require(RequestOrigin.of(request), request.getHeader(NodeApi.ADMIN_KEY_HEADER));
+    }
+
+    @Override
+    public @Nullable ProblemException refusal(Throwable e) {
+        return switch (e) {
+            case MalformedException malformed -> new ProblemException(malformed.rejection());
+            case StorageException _, JsonProcessingException _ -> null;
+            default -> isOfTheConnection(e) ? StatusProblems.unreadable() : null;
+        };
+    }
+
+    /** Disk errors arrive as {@link StorageException}, so any other I/O error comes from the client's connection. */
+    private static boolean isOfTheConnection(Throwable e) {
+        return ProblemMappers.cause(e, IOException.class).isPresent()
+                || ProblemMappers.cause(e, HttpClosedException.class).isPresent();
+    }
+
+    @Override
+    public @Nullable ProblemException failure(Throwable e) {
+        return e instanceof StorageException
+                ? new ProblemException(
+                        RejectionReason.STORAGE_FAILURE, "the node cannot read its storage; its log says why")
+                : null;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.rensa.node.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.chain.StorageException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which I/O errors are the client's, and so are not logged. */
+class NodeHttpTest {
+
+    private final NodeHttp rules = new NodeHttp(() -> new ApiSettings(Optional.empty(), 1_000, 10, Set.of()));
+
+    @Test
+    void shouldExpectThatAClientGoesAway() {
+        assertThat(List.of(
+                        new IOException("Connection reset by peer"),
+                        new UncheckedIOException(new IOException("Broken pipe")),
+                        new IllegalStateException(new IOException("stream was reset"))))
+                .allSatisfy(e -> assertThat(rules.refusal(e)).hasMessage("the request cannot be read"));
+    }
+
+    @Test
+    void shouldNotBlameTheClientForTheDisk() {
+        StorageException failure = new StorageException("a defect of the disk", new IOException("bad sector"));
+
+        assertThat(rules.refusal(failure)).isNull();
+        assertThat(rules.failure(failure)).hasMessageContaining("storage");
+    }
+}

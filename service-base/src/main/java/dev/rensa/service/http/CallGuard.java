@@ -1,0 +1,32 @@
+package dev.rensa.service.http;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Singleton;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
+
+/** Checks a call against its route, before its parameters and its body are read. */
+@Singleton
+public class CallGuard {
+
+    private final Routes routes;
+    private final HttpRules rules;
+
+    CallGuard(Routes routes, HttpRules rules) {
+        this.routes = routes;
+        this.rules = rules;
+    }
+
+    @ServerRequestFilter
+    public void check(SimpleResourceInfo resource, RoutingContext context) {
+        Route route = routes.of(resource);
+        HttpServerRequest request = context.request();
+        if (route.administrative()) {
+            rules.requireAdmin(request);
+        }
+        if (request.query() != null && rules.isApi(route.template())) {
+            rules.queries().check(route.query().keySet(), context.queryParams(), MethodGuard.reads(request));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.rensa.service.origin;
+
+import dev.rensa.service.http.HttpProblem;
+import dev.rensa.service.http.ProblemException;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Prevents web pages from using a service through the browser of an authorised user.
+ *
+ * <p>Cross-site request forgery is detected by the Origin header. Without CORS headers a page of another origin cannot
+ * read responses, so only its modifying requests are refused.
+ *
+ * <p>With DNS rebinding, a page points its own name at this machine. It then has the service's origin and could read
+ * everything. This is detected by a Host header that is not a name of this machine.
+ *
+ * @param allowedHosts further names under which clients of this machine may call, in lower case
+ * @param setting the setting that lists them
+ * @param acceptsAddresses whether any IP address may be the host, and a read may have no host. Neither involves DNS
+ */
+public record BrowserGuard(Set<String> allowedHosts, String setting, boolean acceptsAddresses) {
+
+    /**
+     * The problem of a request that a foreign page may have made.
+     *
+     * @param reads whether the request changes nothing
+     */
+    public Optional<ProblemException> refusal(RequestOrigin origin, boolean reads) {
+        if (!reads && origin.lostPortAtProxy()) {
+            return refuse("a proxy dropped the port from the Host header, so the request appears to come from "
+                    + "another origin: forward the whole header (nginx: proxy_set_header Host $http_host)");
+        }
+        if (!reads && origin.isOfForeignPage()) {
+            return refuse("this call comes from a web page of another origin: call the service directly, without an "
+                    + "Origin header, or from its own page. A proxy must forward the Host header");
+        }
+        if (origin.isUnderForeignName(allowedHosts) && !(acceptsAddresses && needsNoDns(origin.hostName(), reads))) {
+            return refuse("this call comes from this machine, but its Host header is not a name of this machine: "
+                    + "use localhost, or add the name to " + setting);
+        }
+        return Optional.empty();
+    }
+
+    /** An IPv6 address has brackets. */
+    private static boolean needsNoDns(String host, boolean reads) {
+        if (host.isEmpty()) {
+            return reads;
+        }
+        try {
+            InetAddress.ofLiteral(
+                    host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static Optional<ProblemException> refuse(String detail) {
+        return Optional.of(new ProblemException(HttpProblem.FOREIGN_ORIGIN, detail));
+    }
+}

@@ -1,0 +1,158 @@
+package dev.rensa.wallet.api;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.http.BodySizeGuard.Limit;
+import dev.rensa.service.http.HttpProblem;
+import dev.rensa.service.http.HttpRules;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.http.QueryRules;
+import dev.rensa.service.http.StrictJson;
+import dev.rensa.wallet.access.AccessRefusedException;
+import dev.rensa.wallet.backup.BackupException;
+import dev.rensa.wallet.key.TooManyGuessesException;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.key.WalletExistsException;
+import dev.rensa.wallet.key.WrongSecretException;
+import dev.rensa.wallet.node.NodeUnavailableException;
+import dev.rensa.wallet.policy.PolicyRefusalException;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.WriterTimeoutException;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.HttpHeaders;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The wallet's rules for the HTTP layer. Its problem codes are in {@link WalletProblem}. */
+@Singleton
+class WalletHttp implements HttpRules {
+
+    /** A policy's 1,000 recipients and a wallet's 1,000 watched addresses need two thirds of it. */
+    private static final Limit BODY = new Limit(96 * 1024, "the limit for all calls except payouts and restores");
+
+    /** 10,000 lines with the longest memos. */
+    private static final Limit PAYOUT = new Limit(6 * 1024 * 1024, "the limit for a payout");
+
+    /** Some four million transfers. A backup is read from disk, and only once the caller is known. */
+    private static final Limit BACKUP = new Limit(4L * 1024 * 1024 * 1024, "the limit for a backup");
+
+    private static final QueryRules QUERIES = new QueryRules(
+            QueryRules.Names.ANY_CASE,
+            (_, value) -> value.isBlank(),
+            HttpProblem.MALFORMED_REQUEST,
+            HttpProblem.MALFORMED_REQUEST);
+
+    private static final String FORM_PARSER = "org.jboss.resteasy.reactive.server.core.multipart.";
+
+    private static final String REPEAT =
+            "; whether the request was accepted is not known: repeat it with the same Idempotency-Key";
+
+    @Override
+    public String service() {
+        return "wallet";
+    }
+
+    @Override
+    public void customize(ObjectMapper json) {
+        StrictJson.configure(json, Set.of(StrictJson.Tolerance.CONVERTIBLE_SCALARS));
+        json.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .registerModule(new SimpleModule("plain text").addDeserializer(String.class, new PlainText.Reader()));
+    }
+
+    @Override
+    public QueryRules queries() {
+        return QUERIES;
+    }
+
+    @Override
+    public boolean isApi(String path) {
+        return !path.equals("/");
+    }
+
+    @Override
+    public int optionsStatus() {
+        return 204;
+    }
+
+    @Override
+    public Optional<Limit> bodyLimit(String path) {
+        if (path.equals("/restore")) {
+            return Optional.of(BACKUP);
+        }
+        return Optional.of(path.endsWith("/payouts") ? PAYOUT : BODY);
+    }
+
+    @Override
+    public @Nullable ProblemException refusal(Throwable e) {
+        String why = sentence(e);
+        return switch (e) {
+            case TransferRefusedException refused -> coded(refused.code(), 422, why);
+            case PolicyRefusalException refused -> coded(refused.code(), 422, why);
+            case BackupException refused -> coded(refused.code(), 422, why);
+            case AccessRefusedException refused -> coded(refused.code(), 409, why);
+            case InvalidMnemonicException _ -> new ProblemException(WalletProblem.INVALID_MNEMONIC, why);
+            case WalletExistsException _ -> new ProblemException(WalletProblem.WALLET_EXISTS, why);
+            case VaultLockedException _ -> new ProblemException(WalletProblem.LOCKED, why);
+            case WrongSecretException _ -> new ProblemException(WalletProblem.WRONG_SECRET, why);
+            case TooManyGuessesException guesses ->
+                new ProblemException(WalletProblem.TOO_MANY_GUESSES, why)
+                        .withHeader(HttpHeaders.RETRY_AFTER, guesses.waitSeconds());
+            case NodeUnavailableException _ ->
+                new ProblemException(WalletProblem.NO_NODE, why + "; nothing was changed, try again later");
+            case RejectedExecutionException _ -> new ProblemException(WalletProblem.BUSY, why + ": try again later");
+            case LostLeaseException _ ->
+                new ProblemException(WalletProblem.BUSY, why + "; nothing was changed, try again");
+            case RequestTakenException _ -> new ProblemException(WalletProblem.BUSY, why);
+            case WriterTimeoutException _ -> new ProblemException(WalletProblem.NO_ANSWER_IN_TIME, why + REPEAT);
+            default ->
+                isOfTheFormParser(e)
+                        ? ProblemException.malformed("the body is not valid multipart/form-data, or is truncated")
+                        : null;
+        };
+    }
+
+    @Override
+    public @Nullable ProblemException failure(Throwable e) {
+        return switch (e) {
+            case DatabaseException _ ->
+                new ProblemException(WalletProblem.STORAGE_FAILURE, "the wallet's storage failed" + REPEAT);
+            case VaultException _ -> new ProblemException(WalletProblem.VAULT_FAILURE, sentence(e));
+            default -> null;
+        };
+    }
+
+    /** The problem of an exception that brings its code. {@link WalletProblem} lists the codes with another status. */
+    private static ProblemException coded(String code, int usualStatus, String detail) {
+        int status = Stream.of(WalletProblem.values())
+                .filter(listed -> listed.code().equals(code))
+                .findFirst()
+                .map(WalletProblem::status)
+                .orElse(usualStatus);
+        return new ProblemException(Problem.of(status, code, detail));
+    }
+
+    /** The framework has no public type for a malformed form. Disk errors are not client errors. */
+    private static boolean isOfTheFormParser(Throwable e) {
+        StackTraceElement[] trace = e.getStackTrace();
+        return !(e instanceof WebApplicationException)
+                && trace.length > 0
+                && trace[0].getClassName().startsWith(FORM_PARSER);
+    }
+
+    private static String sentence(Throwable e) {
+        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+    }
+}
