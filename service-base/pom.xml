@@ -38,6 +38,12 @@
             <artifactId>quarkus-rest-client-jackson</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- Only services with pages bring it. -->
+        <dependency>
+            <groupId>io.quarkus.qute</groupId>
+            <artifactId>qute-core</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <!-- Only services with a database bring these three. -->
         <dependency>
             <groupId>io.quarkus</groupId>

@@ -5,6 +5,7 @@ import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.Route;
 import dev.rensa.service.http.Routes;
+import dev.rensa.service.page.PagePreferences;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.Response;
@@ -48,10 +49,10 @@ public final class PageQuery {
         Set<String> names = new HashSet<>(route.query().keySet());
         names.addAll(List.of("lang", "theme"));
         rules.queries().check(names, query, true);
-        if (query.names().stream().anyMatch("lang"::equals) && Reader.language(query.get("lang")) == null) {
+        if (query.names().stream().anyMatch("lang"::equals) && !PagePreferences.isLanguage(query.get("lang"))) {
             throw new ProblemException(ExplorerProblem.INVALID_LANG, "lang must be `en` or `ja`.");
         }
-        if (query.names().stream().anyMatch("theme"::equals) && !Reader.isTheme(query.get("theme"))) {
+        if (query.names().stream().anyMatch("theme"::equals) && !PagePreferences.isTheme(query.get("theme"))) {
             throw new ProblemException(ExplorerProblem.INVALID_THEME, "theme must be `light`, `dark` or `system`.");
         }
     }

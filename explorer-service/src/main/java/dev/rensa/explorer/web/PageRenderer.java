@@ -9,15 +9,17 @@ import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.page.Messages;
+import dev.rensa.service.page.PagePreferences;
+import io.quarkus.qute.EngineBuilder;
 import io.quarkus.qute.TemplateInstance;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -25,7 +27,7 @@ import java.util.function.Function;
 @ApplicationScoped
 class PageRenderer {
 
-    private static final int REMEMBERED_SECONDS = (int) Duration.ofDays(365).toSeconds();
+    static final Messages MESSAGES = new Messages(PageRenderer.class);
 
     private final PageChanges changes = new PageChanges();
     private final ChainReader chain;
@@ -48,6 +50,10 @@ class PageRenderer {
         this.network = network;
         this.names = names;
         this.wallet = wallet;
+    }
+
+    static void addMessages(@Observes EngineBuilder engine) {
+        engine.addNamespaceResolver(MESSAGES);
     }
 
     Response page(HttpServerRequest request, String section, Function<Reader, TemplateInstance> page) {
@@ -74,12 +80,12 @@ class PageRenderer {
         return answer(reader, section, problem.status(), Pages.problem(problem));
     }
 
-    /** Never cached: a page shows the present, and its language and colours are the reader's. */
     private Response answer(Reader reader, String section, int status, TemplateInstance page) {
+        PagePreferences preferences = reader.preferences();
         Optional<Genesis> genesis = chain.genesis();
         Shell shell = new Shell(
-                reader.language(),
-                reader.theme(),
+                preferences.language(),
+                preferences.theme(),
                 section,
                 reader.address(),
                 genesis.map(Genesis::coinSymbol).orElse(""),
@@ -87,14 +93,10 @@ class PageRenderer {
                 genesis.flatMap(Genesis::quorum).isPresent(),
                 validators.standstill().orElse(null),
                 Pulse.of(network.nodes()),
-                SampleNames.translated(names.now(), reader.language()),
+                SampleNames.translated(names.now(), preferences.language()),
                 wallet.url().map(URI::toString).orElse(null));
-        Response.ResponseBuilder answer = Response.status(status)
-                .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-                .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE + ", " + HttpHeaders.COOKIE)
-                .entity(page.setLocale(reader.locale()).data("shell", shell).render());
-        return (reader.chosen() ? answer.cookie(remember(Reader.LANGUAGE_COOKIE, reader.language())) : answer).build();
+        return preferences.respond(
+                status, page.setLocale(preferences.locale()).data("shell", shell).render());
     }
 
     /**
@@ -103,15 +105,5 @@ class PageRenderer {
      */
     static Response.ResponseBuilder lead(String path) {
         return Response.status(Response.Status.SEE_OTHER).header(HttpHeaders.LOCATION, "." + path);
-    }
-
-    /** A choice that the browser keeps for a year. The script that switches the colours reads and writes it too. */
-    static NewCookie remember(String name, String value) {
-        return new NewCookie.Builder(name)
-                .value(value)
-                .path("/")
-                .maxAge(REMEMBERED_SECONDS)
-                .sameSite(NewCookie.SameSite.LAX)
-                .build();
     }
 }

@@ -1,12 +1,12 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.service.page.PagePreferences;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +28,11 @@ public class Preferences {
             @QueryParam("theme") @Nullable String theme,
             @QueryParam("to") @Nullable String to) {
         Response.ResponseBuilder answer = PageRenderer.lead(own(to));
-        Locale language = Reader.language(lang);
-        if (language != null) {
-            answer.cookie(PageRenderer.remember(Reader.LANGUAGE_COOKIE, language.getLanguage()));
+        if (lang != null && PagePreferences.isLanguage(lang)) {
+            answer.cookie(PagePreferences.remember(PagePreferences.LANGUAGE_COOKIE, lang));
         }
         if (theme != null) {
-            answer.cookie(PageRenderer.remember(Reader.THEME_COOKIE, theme));
+            answer.cookie(PagePreferences.remember(PagePreferences.THEME_COOKIE, theme));
         }
         return answer.build();
     }

@@ -1,24 +1,23 @@
 package dev.rensa.wallet.web;
 
+import dev.rensa.service.page.Messages;
+import dev.rensa.service.page.PagePreferences;
 import dev.rensa.wallet.api.AccessSettings;
+import io.quarkus.qute.CheckedTemplate;
+import io.quarkus.qute.EngineBuilder;
+import io.quarkus.qute.TemplateInstance;
+import io.vertx.core.http.HttpServerRequest;
 import jakarta.annotation.security.PermitAll;
-import jakarta.ws.rs.CookieParam;
+import jakarta.enterprise.event.Observes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the page without authentication, because it contains no data. Its script calls the API with the user's key.
@@ -26,12 +25,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/")
 public class PageResource {
 
-    /** Cookies of these names hold a reader's choices; the explorer on the same host knows them too. */
-    private static final String LANGUAGE = "rensa-lang";
-
-    private static final String THEME = "rensa-theme";
-    private static final Set<String> THEMES = Set.of("light", "dark");
-    private static final Duration KEPT = Duration.ofDays(365);
+    static final Messages MESSAGES = new Messages(PageResource.class);
 
     private final String explorerUrl;
 
@@ -43,29 +37,37 @@ public class PageResource {
     @PermitAll
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
-    public Response page(
-            @QueryParam("lang") @Nullable String named,
-            @CookieParam(LANGUAGE) @Nullable String kept,
-            @CookieParam(THEME) @Nullable String theme,
-            @Context HttpHeaders headers) {
-        Locale locale = Languages.choose(named, kept, headers.getAcceptableLanguages());
-        String shown = theme != null && THEMES.contains(theme) ? theme : "system";
-        String html = Pages.wallet(new Shell(locale.getLanguage(), shown, AccessSettings.KEY_HEADER, explorerUrl))
-                .setLocale(locale)
-                .render();
-        Response.ResponseBuilder answer = Response.ok(html, MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
-                .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE);
-        Languages.find(named).ifPresent(chosen -> answer.cookie(keep(chosen)));
-        return answer.build();
+    public Response page(HttpServerRequest request) {
+        PagePreferences preferences = PagePreferences.of(request);
+        TemplateInstance page = Templates.wallet(
+                preferences.language(),
+                preferences.theme(),
+                AccessSettings.KEY_HEADER,
+                explorerUrl,
+                MESSAGES.plainTexts(preferences.locale()));
+        return preferences.respond(
+                Response.Status.OK.getStatusCode(),
+                page.setLocale(preferences.locale()).render());
     }
 
-    private static NewCookie keep(Locale language) {
-        return new NewCookie.Builder(LANGUAGE)
-                .value(language.getLanguage())
-                .path("/")
-                .maxAge((int) KEPT.toSeconds())
-                .sameSite(NewCookie.SameSite.LAX)
-                .build();
+    static void addMessages(@Observes EngineBuilder engine) {
+        engine.addNamespaceResolver(MESSAGES);
+    }
+
+    /** The build checks the template of this name against the parameters. */
+    @CheckedTemplate(basePath = "")
+    static final class Templates {
+
+        private Templates() {}
+
+        /**
+         * The page.
+         *
+         * @param keyHeader header in which the script sends an API key
+         * @param explorerUrl base of links to the explorer; empty if there is none
+         * @param texts for the script
+         */
+        static native TemplateInstance wallet(
+                String lang, String theme, String keyHeader, String explorerUrl, Map<String, String> texts);
     }
 }

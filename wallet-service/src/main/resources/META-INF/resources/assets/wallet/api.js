@@ -153,8 +153,8 @@ export function explainReason(element, code, reason) {
 }
 
 function translated(code) {
-  const sentences = document.getElementById("problems");
-  const entry = code && sentences?.content.querySelector(`[data-problem="${CSS.escape(code)}"]`);
+  const texts = document.getElementById("texts").content;
+  const entry = code && texts.querySelector(`[data-text="problem.${CSS.escape(code)}"]`);
   return entry ? entry.textContent : null;
 }
 

@@ -19,7 +19,7 @@ import { receiveView } from "./receive.js";
 import { receivedView } from "./received.js";
 import { sendView } from "./send.js";
 import { settingsView } from "./settings.js";
-import { offerThemes } from "./theme.js";
+import { offerThemes } from "../theme.js";
 import { transferView } from "./transfer.js";
 import { vaultView } from "./vault.js";
 import { walletView } from "./wallet.js";
@@ -240,7 +240,7 @@ document.getElementById("forget-key").addEventListener("click", () => {
   announce(say("keyForgotten"));
   route();
 });
-offerThemes(document.getElementById("themes"));
+offerThemes();
 linkToExplorer(document.getElementById("explorer"), "/");
 addEventListener("hashchange", route);
 addEventListener("wallet-changed", changed);

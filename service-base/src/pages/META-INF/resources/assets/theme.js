@@ -1,24 +1,28 @@
-// Switches the colours at once. Without it the buttons do the same over the server, which keeps the same cookie.
+// Switches the colours at once. A cookie lets the server write the next page in the same theme.
 const year = 365 * 24 * 3600;
 
-function choose(theme, form) {
+function choose(theme, group) {
   document.cookie = `rensa-theme=${theme}; path=/; max-age=${year}; samesite=lax`;
   if (theme === "system") {
     delete document.documentElement.dataset.theme;
   } else {
     document.documentElement.dataset.theme = theme;
   }
-  for (const button of form.querySelectorAll("button")) {
+  for (const button of group.querySelectorAll("button")) {
     button.setAttribute("aria-pressed", String(button.value === theme));
   }
   document.dispatchEvent(new Event("recoloured"));
 }
 
 export function offerThemes() {
-  const form = document.querySelector(".themes");
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    choose(event.submitter.value, form);
+  const group = document.querySelector(".themes");
+  group.addEventListener("click", (event) => {
+    const button = event.target.closest("button");
+    if (button) {
+      // The explorer's buttons are in a form, which does the same without scripts.
+      event.preventDefault();
+      choose(button.value, group);
+    }
   });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
     document.dispatchEvent(new Event("recoloured"));
