@@ -1,7 +1,7 @@
 // Reads a genesis document and computes the hash that identifies its network (docs/protocol.md, section 7).
 import { toKey } from "./address.js";
 import { fromHex, join, number, toHex } from "./bytes.js";
-import { sha256 } from "./sha256.js";
+import { sha256 } from "./libraries/noble.min.js";
 
 const retargeting = ["none", "asert"];
 const versions = { work: 1, quorum: 2 };

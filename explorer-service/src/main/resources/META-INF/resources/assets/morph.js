@@ -1,77 +1,36 @@
-// Turns one element into another and keeps what both have: focus, scrolling and motion stay. Elements are known by their
-// id or data-key; what bears data-keep belongs to a script and is left alone.
+// Updates a part of the page with idiomorph, so that focus, scrolling and motion stay. An element is known by its id or
+// data-key. An element with data-keep belongs to a script and is left alone.
+import { Idiomorph } from "./libraries/idiomorph.min.js";
 
-function keyOf(node) {
-  return node.nodeType === Node.ELEMENT_NODE ? node.id || node.dataset.key || null : null;
+let kept = 0;
+
+const callbacks = {
+  beforeNodeRemoved: (node) => !node.hasAttribute?.("data-keep"),
+  afterNodeAdded: (node) => node.id && node.classList.add("fresh"),
+  beforeAttributeUpdated: (name, element, change) => !isReadersChoice(name, element, change),
+};
+
+/** Opened details and typed text stay. */
+function isReadersChoice(attribute, element, change) {
+  return (attribute === "open" && change === "remove") || (attribute === "value" && element.matches("input:not([type=hidden])"));
 }
 
-function isOurs(node) {
-  return !(node.nodeType === Node.ELEMENT_NODE && "keep" in node.dataset);
-}
-
-function ours(node) {
-  while (node && !isOurs(node)) {
-    node = node.nextSibling;
-  }
-  return node;
-}
-
-function copyAttributes(from, to) {
-  for (const { name, value } of [...to.attributes]) {
-    if (from.getAttribute(name) !== value) {
-      from.setAttribute(name, value);
-    }
-  }
-  for (const { name } of [...from.attributes]) {
-    // Whether details are open is the reader's choice.
-    if (!to.hasAttribute(name) && name !== "open") {
-      from.removeAttribute(name);
-    }
+/** Idiomorph knows elements only by their ids, and a key is unique only among its neighbours. */
+function nameKeys(root) {
+  const uses = new Map();
+  for (const element of root.querySelectorAll("[data-key]:not([id])")) {
+    const name = `${element.closest("[id]").id}/${element.dataset.key}`;
+    uses.set(name, (uses.get(name) ?? 0) + 1);
+    element.id = `${name}/${uses.get(name)}`;
   }
 }
 
-function add(parent, wanted, before) {
-  const added = document.importNode(wanted, true);
-  if (keyOf(added)) {
-    added.classList.add("fresh");
-  }
-  parent.insertBefore(added, before);
-}
-
-function alike(one, other) {
-  return one && !keyOf(one) && one.nodeType === other.nodeType && one.nodeName === other.nodeName;
-}
-
+/** Turns one element into another with the same id. */
 export function morph(from, to) {
-  if (from.nodeType !== Node.ELEMENT_NODE) {
-    if (from.nodeValue !== to.nodeValue) {
-      from.nodeValue = to.nodeValue;
-    }
-    return;
-  }
-  copyAttributes(from, to);
-  const known = new Map([...from.children].filter(keyOf).map((child) => [keyOf(child), child]));
-  let at = ours(from.firstChild);
-  for (const wanted of [...to.childNodes].filter(isOurs)) {
-    const same = known.get(keyOf(wanted));
-    if (same) {
-      if (same === at) {
-        at = ours(at.nextSibling);
-      } else {
-        from.insertBefore(same, at);
-      }
-      morph(same, wanted);
-    } else if (!keyOf(wanted) && alike(at, wanted)) {
-      const current = at;
-      at = ours(at.nextSibling);
-      morph(current, wanted);
-    } else {
-      add(from, wanted, at);
-    }
-  }
-  while (at) {
-    const gone = at;
-    at = ours(at.nextSibling);
-    gone.remove();
-  }
+  // With an id that the new page lacks, an element is never reused for other content.
+  from.querySelectorAll("[data-keep]:not([id])").forEach((element) => (element.id = `kept-${++kept}`));
+  to.querySelectorAll("[data-keep]").forEach((element) => element.remove());
+  nameKeys(from);
+  nameKeys(to);
+  Idiomorph.morph(from, to, { callbacks });
 }

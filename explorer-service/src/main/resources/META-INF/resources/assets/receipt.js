@@ -1,8 +1,7 @@
 // Verifies a receipt: proof that a payment is final (docs/protocol.md, section 12). Nothing is asked of anybody.
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
-import { isSigned } from "./bip340.js";
-import { sha256, taggedHash } from "./sha256.js";
+import { sha256, taggedHash, verify } from "./libraries/noble.min.js";
 
 const zeroKey = "00".repeat(32);
 const mostValidators = 63;
@@ -153,7 +152,8 @@ function isFinal({ certificate, header, validators, epoch, network }) {
   }
   const message = taggedHash("rensa/vote", network, statement);
   const signing = validators.filter((_, i) => (signers >> BigInt(i)) & 1n);
-  return signing.every((key, i) => isSigned(fromHex(key), message, signatures[i]));
+  // The library throws for a key of another length, which only a faulty genesis can have.
+  return signing.every((key, i) => key.length === 64 && verify(signatures[i], message, fromHex(key)));
 }
 
 /** The validators after a block that changed them: the key in the field for the state root comes or goes. */
@@ -179,7 +179,7 @@ export function verifyReceipt(bytes, genesis, anchor) {
   must(headers.length > 0, "form");
   const network = fromHex(networkHash);
   const message = taggedHash("rensa/transaction", network, transaction.unsigned);
-  must(isSigned(transaction.sender, message, transaction.signature), "signature");
+  must(verify(transaction.signature, message, transaction.sender), "signature");
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
   let validators = genesis.validators;

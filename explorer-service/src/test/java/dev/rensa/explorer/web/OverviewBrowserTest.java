@@ -47,6 +47,41 @@ class OverviewBrowserTest extends BrowserStories {
     }
 
     @Test
+    void shouldKeepRowsFocusAndTheReadersInputWhenAPartIsUpdated() {
+        Page page = browser.desk();
+        page.navigate("/search?q=nothing");
+
+        Object lost = page.evaluate("""
+            async () => {
+              const { morph } = await import("./assets/morph.js");
+              const part = (keys, button) => new DOMParser().parseFromString(`<div id="part">
+                <ul>${keys.map((key) => `<li data-key="${key}"><a href="#">${key}</a></li>`).join(" ")}</ul>
+                <p>${button}</p><details></details><input></div>`, "text/html").getElementById("part");
+              const shown = document.body.appendChild(part([2, 1], "<button data-keep>script</button>"));
+              const find = (selector) => shown.querySelector(selector);
+              const link = find("a");
+              link.focus();
+              find("details").open = true;
+              find("input").value = "typed";
+
+              morph(shown, part([3, 2], "<button>server</button>"));
+
+              const facts = {
+                rows: find("ul").textContent === "3 2",
+                focus: document.activeElement === link && link.textContent === "2",
+                fresh: [...shown.querySelectorAll(".fresh")].map((row) => row.textContent).join() === "3",
+                buttons: find("[data-keep]").textContent === "script" && find("p").textContent.includes("server"),
+                details: find("details").open,
+                input: find("input").value === "typed",
+              };
+              return Object.keys(facts).filter((name) => !facts[name]);
+            }
+            """);
+
+        assertThat((List<?>) lost).isEmpty();
+    }
+
+    @Test
     void shouldSuggestWhileTyping() {
         Page page = browser.desk();
         page.navigate("/search?q=nothing");

@@ -167,8 +167,8 @@ class VerifyBrowserTest extends BrowserStories {
         Object wrong = page.evaluate("""
             async (rows) => {
               const { fromHex } = await import("./assets/bytes.js");
-              const { isSigned } = await import("./assets/bip340.js");
-              return rows.filter((row) => isSigned(...[2, 4, 5].map((at) => fromHex(row[at]))) !== (row[6] === "true"));
+              const { verify } = await import("./assets/libraries/noble.min.js");
+              return rows.filter((row) => verify(...[5, 4, 2].map((at) => fromHex(row[at]))) !== (row[6] === "true"));
             }
             """, rows);
 

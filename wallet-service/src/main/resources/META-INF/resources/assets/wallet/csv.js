@@ -122,7 +122,10 @@ function findHead(text, isName) {
   return null;
 }
 
-/** Rows as RFC 4180 has them: quotes around what holds separators, quotes or line ends; a quote twice for itself. */
+/**
+ * Rows as RFC 4180 has them: quotes around what holds separators, quotes or line ends; a quote twice for itself. Papa Parse
+ * does not fit: it joins rows whose line ends differ, and splits a quoted cell after a space, both without an error.
+ */
 function parse(text, separator, firstLine) {
   const rows = [];
   let row = { line: firstLine, cells: [] };
