@@ -30,7 +30,7 @@ public final class Demo {
         RensaScript rensa = RensaScript.at(script);
         StoryPrinter printer = new StoryPrinter(out);
         try {
-            Stage stage = new Stage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, printer);
+            DemoStage stage = new DemoStage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, printer);
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {
                 printer.tell(new FinalityStory(stage).steps());
             } else {
@@ -45,7 +45,7 @@ public final class Demo {
         }
     }
 
-    private static void playWithMiners(Stage stage) {
+    private static void playWithMiners(DemoStage stage) {
         TransferStory story = new TransferStory(stage);
         try {
             stage.printer().tell(story.steps());

@@ -20,7 +20,7 @@ final class FinalityStory {
     private static final Amount COIN = Amount.ofCoins(1);
     private static final Amount HALF_A_COIN = Amount.ofCoins("0.5");
 
-    private final Stage stage;
+    private final DemoStage stage;
     private final StoryPrinter printer;
 
     /** Filled by the first steps, for the later ones. */
@@ -32,7 +32,7 @@ final class FinalityStory {
     /** What B has left from earlier runs. */
     private Amount savings = Amount.ZERO;
 
-    FinalityStory(Stage stage) {
+    FinalityStory(DemoStage stage) {
         this.stage = stage;
         this.printer = stage.printer();
     }
@@ -53,31 +53,31 @@ final class FinalityStory {
     private void fund() {
         a = stage.wallet().findOrCreate("A of the demo");
         b = stage.wallet().findOrCreate("B of the demo");
-        savings = Stage.balance(stage.first(), b);
-        Amount funded = Stage.balance(stage.first(), a).plus(TWO_COINS);
+        savings = DemoStage.balance(stage.first(), b);
+        Amount funded = DemoStage.balance(stage.first(), a).plus(TWO_COINS);
         stage.wallet().drip(a.address(), TWO_COINS.mon());
         Duration taken = await(
-                Stage.GOSSIP_LIMIT,
+                DemoStage.GOSSIP_LIMIT,
                 () -> stage.nodes().stream()
-                        .allMatch(node -> Stage.balance(node, a).equals(funded)),
+                        .allMatch(node -> DemoStage.balance(node, a).equals(funded)),
                 () -> "The coins are not on every node");
-        printer.say("Every node says after %s: A has %s", inSeconds(taken), Stage.coins(funded));
+        printer.say("Every node says after %s: A has %s", inSeconds(taken), DemoStage.coins(funded));
     }
 
     private void payAndWait(WalletAccount from, WalletAccount to, Amount amount, List<NodeClient> among) {
         transaction = stage.pay(from, to, amount, Amount.ZERO);
         Duration taken = await(
-                Stage.GOSSIP_LIMIT,
+                DemoStage.GOSSIP_LIMIT,
                 () -> among.stream().allMatch(this::isFinal),
                 () -> "The payment did not become final on every node");
         printer.say("Transaction %s", transaction);
-        printer.say("is final on %s, %s after the wallet had submitted it.", Stage.names(among), inSeconds(taken));
+        printer.say("is final on %s, %s after the wallet had submitted it.", DemoStage.names(among), inSeconds(taken));
         awaitFinalInTheWallet(from);
     }
 
     private void awaitFinalInTheWallet(WalletAccount from) {
         await(
-                Stage.WALLET_LIMIT,
+                DemoStage.WALLET_LIMIT,
                 () -> stage.wallet().transfers(from.wallet()).values().stream()
                         .filter(transfer -> transfer.transactionId().equals(transaction))
                         .anyMatch(transfer -> transfer.state().equals("final")),
@@ -111,6 +111,6 @@ final class FinalityStory {
         for (NodeClient node : stage.survivors()) {
             stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
         }
-        printer.say("%s say: B has %s", Stage.names(stage.survivors()), Stage.coins(savings.plus(HALF_A_COIN)));
+        printer.say("%s say: B has %s", DemoStage.names(stage.survivors()), DemoStage.coins(savings.plus(HALF_A_COIN)));
     }
 }

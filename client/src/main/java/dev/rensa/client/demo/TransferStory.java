@@ -30,7 +30,7 @@ final class TransferStory {
     private static final Amount COIN = Amount.ofCoins(1);
     private static final Amount HALF_A_COIN = Amount.ofCoins("0.5");
 
-    private final Stage stage;
+    private final DemoStage stage;
     private final List<NodeClient> nodes;
     private final StoryPrinter printer;
 
@@ -46,7 +46,7 @@ final class TransferStory {
     /** What B has left from earlier runs. */
     private Amount savings = Amount.ZERO;
 
-    TransferStory(Stage stage) {
+    TransferStory(DemoStage stage) {
         this.stage = stage;
         this.nodes = stage.nodes();
         this.printer = stage.printer();
@@ -102,33 +102,33 @@ final class TransferStory {
 
         int blocks = 0;
         // The first block also mines what an interrupted run left in the mempool.
-        while (blocks == 0 || Stage.balance(stage.first(), a).mon() < needed) {
+        while (blocks == 0 || DemoStage.balance(stage.first(), a).mon() < needed) {
             check(blocks < MAX_BLOCKS_FOR_A, "%d blocks did not earn A a coin; the subsidy is too small", blocks);
             stage.first().mine(1, a.address());
             blocks++;
         }
-        savings = Stage.balance(stage.first(), b);
-        Amount earned = Stage.balance(stage.first(), a);
+        savings = DemoStage.balance(stage.first(), b);
+        Amount earned = DemoStage.balance(stage.first(), a);
 
         Duration taken = await(
-                Stage.GOSSIP_LIMIT,
-                () -> nodes.stream().allMatch(node -> Stage.balance(node, a).equals(earned)),
+                DemoStage.GOSSIP_LIMIT,
+                () -> nodes.stream().allMatch(node -> DemoStage.balance(node, a).equals(earned)),
                 () -> "A's reward is not on every node");
         printer.say(
                 "%s mined %d for A, who now has %s; every node knew after %s.",
-                stage.first(), blocks, Stage.coins(earned), inSeconds(taken));
+                stage.first(), blocks, DemoStage.coins(earned), inSeconds(taken));
     }
 
     private void payOneCoin() {
         transaction = stage.pay(a, b, COIN, fee);
         Duration taken = await(
-                Stage.GOSSIP_LIMIT,
+                DemoStage.GOSSIP_LIMIT,
                 () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool: "
                         + nodes.stream().map(this::whereTheTransactionIs).collect(Collectors.joining(", ")));
         printer.say("Transaction %s", transaction);
         printer.say(
-                "waits in the mempool of %s, %s after the wallet had signed it.", Stage.names(nodes), inSeconds(taken));
+                "waits in the mempool of %s, %s after the wallet had signed it.", DemoStage.names(nodes), inSeconds(taken));
     }
 
     private void mineThePayment() {
@@ -141,7 +141,7 @@ final class TransferStory {
     private void readBalances() {
         for (NodeClient node : nodes) {
             stage.checkBalance(node, b, savings.plus(COIN));
-            printer.say("%s says: B has %s", node, Stage.coins(savings.plus(COIN)));
+            printer.say("%s says: B has %s", node, DemoStage.coins(savings.plus(COIN)));
         }
     }
 
@@ -149,7 +149,7 @@ final class TransferStory {
         // The fee is B's to pay, so B must have more than what it sends.
         transaction = stage.pay(b, a, HALF_A_COIN.minus(fee), fee);
         await(
-                Stage.GOSSIP_LIMIT,
+                DemoStage.GOSSIP_LIMIT,
                 () -> stage.survivors().stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool that is left");
         String block = mineTransaction(stage.survivors());
@@ -162,7 +162,7 @@ final class TransferStory {
         stage.agree(stage.survivors());
         printer.say(
                 "%s agree on block %s and %d on top of it: B has %s",
-                Stage.names(stage.survivors()), block, BLOCKS_ON_TOP, Stage.coins(savings.plus(HALF_A_COIN)));
+                DemoStage.names(stage.survivors()), block, BLOCKS_ON_TOP, DemoStage.coins(savings.plus(HALF_A_COIN)));
     }
 
     private void bringItBack() {
@@ -173,15 +173,15 @@ final class TransferStory {
     private String mineTransaction(List<NodeClient> among) {
         String block = stage.first().mine(1).getFirst().hash();
         Duration taken = await(
-                Stage.GOSSIP_LIMIT,
+                DemoStage.GOSSIP_LIMIT,
                 () -> among.stream().allMatch(node -> node.status().tip().equals(block)),
-                () -> "The block %s is not everywhere: %s".formatted(block, Stage.describe(among, StatusView::tip)));
+                () -> "The block %s is not everywhere: %s".formatted(block, DemoStage.describe(among, StatusView::tip)));
         for (NodeClient node : among) {
             String holder =
                     node.transaction(transaction).map(TransactionView::block).orElse("no block");
             check(block.equals(holder), "On %s the transaction is in %s, not in %s", node, holder, block);
         }
-        printer.say("%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), Stage.names(among));
+        printer.say("%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), DemoStage.names(among));
         return block;
     }
 

@@ -92,7 +92,7 @@ class PageRenderer {
                 lab.isPresent(),
                 genesis.flatMap(Genesis::quorum).isPresent(),
                 validators.standstill().orElse(null),
-                Pulse.of(network.nodes()),
+                NetworkActivity.of(network.nodes()),
                 SampleNames.translated(names.now(), preferences.language()),
                 wallet.url().map(URI::toString).orElse(null));
         return preferences.respond(

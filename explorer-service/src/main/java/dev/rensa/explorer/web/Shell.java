@@ -30,7 +30,7 @@ public record Shell(
         boolean lab,
         boolean quorum,
         @Nullable NodeProblem standstill,
-        Pulse pulse,
+        NetworkActivity activity,
         Map<String, String> names,
         @Nullable String wallet) {
 

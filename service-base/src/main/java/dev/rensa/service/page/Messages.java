@@ -32,8 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Messages implements NamespaceResolver {
 
-    private final Map<Locale, Map<String, Message>> byLanguage = new HashMap<>();
-    private final Map<Message, Template> parsed = new ConcurrentHashMap<>();
+    private final Map<Locale, Map<String, MessageText>> byLanguage = new HashMap<>();
+    private final Map<MessageText, Template> parsed = new ConcurrentHashMap<>();
 
     /** Reads the files from the class path of a service's class. */
     public Messages(Class<?> service) {
@@ -48,7 +48,7 @@ public final class Messages implements NamespaceResolver {
      * @throws IllegalArgumentException if the language has no such key with this number of parameters
      */
     public String text(Locale language, String key, Object... arguments) {
-        Message message = messages(language).get(key);
+        MessageText message = messages(language).get(key);
         if (message == null || message.parameters().size() != arguments.length) {
             throw new IllegalArgumentException("messages/%s.properties has no text %s with %d parameters."
                     .formatted(language.getLanguage(), key, arguments.length));
@@ -93,12 +93,12 @@ public final class Messages implements NamespaceResolver {
                         arguments.stream().map(CompletableFuture::join).toArray()));
     }
 
-    private Map<String, Message> messages(Locale language) {
+    private Map<String, MessageText> messages(Locale language) {
         return Objects.requireNonNull(byLanguage.get(language), "The page's locale must be English or Japanese.");
     }
 
     /** A text may use Qute's sections, and {@code number.grouped} for separators between thousands. */
-    private static Template parse(Message message) {
+    private static Template parse(MessageText message) {
         ValueResolver grouped = ValueResolver.builder()
                 .applyToBaseClass(Number.class)
                 .applyToName("grouped")
@@ -107,17 +107,17 @@ public final class Messages implements NamespaceResolver {
         return Engine.builder().addDefaults().addValueResolver(grouped).build().parse(message.text());
     }
 
-    private static Map<String, Message> read(Class<?> service, String file) {
+    private static Map<String, MessageText> read(Class<?> service, String file) {
         Properties lines = new Properties();
         try (InputStream bytes = Objects.requireNonNull(service.getResourceAsStream(file), file)) {
             lines.load(new InputStreamReader(bytes, StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(file, e);
         }
-        Map<String, Message> messages = new HashMap<>();
+        Map<String, MessageText> messages = new HashMap<>();
         for (String head : lines.stringPropertyNames()) {
             List<String> names = List.of(head.split("[(,)]"));
-            messages.put(names.getFirst(), new Message(names.subList(1, names.size()), lines.getProperty(head)));
+            messages.put(names.getFirst(), new MessageText(names.subList(1, names.size()), lines.getProperty(head)));
         }
         return messages;
     }

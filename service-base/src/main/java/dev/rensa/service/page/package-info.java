@@ -2,8 +2,8 @@
 /// scripts and templates are in `src/pages`.
 ///
 /// **Texts stand in one file per language.** Qute's own message bundles need a Java method for each text. A text with
-/// parameters is a small Qute template and no `MessageFormat` pattern, so apostrophes and numbers have no special rules.
-/// The build does not check keys; the `TextsTest` of each service does.
+/// parameters is a small Qute template and no `MessageFormat` pattern, so apostrophes and numbers have no special
+/// rules. The build does not check keys; the `TextsTest` of each service does.
 @NullMarked
 package dev.rensa.service.page;
 

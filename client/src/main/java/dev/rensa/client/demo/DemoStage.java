@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network that a story plays on, and what every story does with it. */
-record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter printer) {
+record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter printer) {
 
     /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
     static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
@@ -36,7 +36,7 @@ record Stage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, Sto
 
     private static final Amount COIN = Amount.ofCoins(1);
 
-    Stage {
+    DemoStage {
         check(nodes.size() >= 2, "The demo needs at least two nodes. Start them with ./rensa up --nodes 3");
         nodes = List.copyOf(nodes);
     }

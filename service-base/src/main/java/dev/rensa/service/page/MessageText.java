@@ -3,4 +3,4 @@ package dev.rensa.service.page;
 import java.util.List;
 
 /** One text of a message file. Without parameters it is shown as it stands. */
-record Message(List<String> parameters, String text) {}
+record MessageText(List<String> parameters, String text) {}

@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param waiting transactions in the fullest mempool
  * @param nobodyMines whether blocks need a miner and none runs
  */
-public record Pulse(List<NodeInfo> silent, @Nullable Long lastBlockMillis, int waiting, boolean nobodyMines) {
+public record NetworkActivity(
+        List<NodeInfo> silent, @Nullable Long lastBlockMillis, int waiting, boolean nobodyMines) {
 
-    static Pulse of(List<NodeInfo> nodes) {
+    static NetworkActivity of(List<NodeInfo> nodes) {
         List<NodeInfo.ReportInfo> reports = nodes.stream()
                 .filter(node -> node.reachable() && Boolean.TRUE.equals(node.sameNetwork()))
                 .flatMap(node -> Stream.ofNullable(node.report()))
                 .toList();
-        return new Pulse(
+        return new NetworkActivity(
                 nodes.stream().filter(node -> !node.reachable()).toList(),
                 reports.stream()
                         .filter(report -> report.height() > 0)
