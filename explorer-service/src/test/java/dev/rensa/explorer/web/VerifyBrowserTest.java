@@ -113,6 +113,20 @@ class VerifyBrowserTest extends BrowserStories {
     }
 
     @Test
+    void shouldVerifyOfflineWithAGenesisFile() {
+        // The browser's complaints about the lost connection are expected, so nobody collects those of this page.
+        try (Page page = browser.desk().context().browser().newPage()) {
+            page.navigate(home.replaceAll("/$", "") + "/verify");
+            page.context().setOffline(true);
+
+            choose(page, "#genesis", GenesisDocument.of(GENESIS).toJson());
+            choose(page, "#receipt", json(RECEIPT));
+
+            assertThat(page.locator("#outcomes h2:visible")).hasText("The receipt is valid");
+        }
+    }
+
+    @Test
     void shouldRefuseAnyChangedCharacter() {
         String receipt = json(RECEIPT);
         int step = 13;
