@@ -17,13 +17,13 @@ import org.jboss.resteasy.reactive.server.SimpleResourceInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects a page URL with an invalid parameter. The error page names the parameter. */
-public final class PageQuery {
+public final class PageQueryFilter {
 
     private final PageRenderer desk;
     private final Routes routes;
     private final HttpRules rules;
 
-    PageQuery(PageRenderer desk, Routes routes, HttpRules rules) {
+    PageQueryFilter(PageRenderer desk, Routes routes, HttpRules rules) {
         this.desk = desk;
         this.routes = routes;
         this.rules = rules;
