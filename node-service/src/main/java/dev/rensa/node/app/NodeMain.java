@@ -4,6 +4,7 @@ import dev.rensa.service.node.NameMemory;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusBindException;
 import io.quarkus.runtime.annotations.QuarkusMain;
+import io.smallrye.config.ConfigValidationException;
 import java.util.List;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public final class NodeMain {
     private static void tell(Throwable failure) {
         Logger log = Logger.getLogger(NodeMain.class);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CannotStartException) {
+            if (cause instanceof CannotStartException || cause instanceof ConfigValidationException) {
                 log.error(cause.getMessage());
                 return;
             }
