@@ -251,7 +251,7 @@ public final class Presenter {
         return new Views.TransferView(
                 transfer.id().value(),
                 transfer.wallet().value(),
-                transfer.account(),
+                transfer.payer().account(),
                 transfer.network().toHex(),
                 address(transfer.sender()),
                 address(transfer.order().recipient()),
@@ -264,10 +264,10 @@ public final class Presenter {
                 transfer.isBeingCancelled(),
                 transfer.order().memo(),
                 transfer.order().validUntil(),
-                transfer.kind(),
+                transfer.request().kind(),
                 state.code(),
                 transfer.isOfFormerChain(),
-                transfer.idempotencyKey(),
+                transfer.request().idempotencyKey(),
                 transfer.nonce(),
                 transfer.transaction() == null
                         ? null
@@ -277,8 +277,8 @@ public final class Presenter {
                 transfer.isOfFormerChain() ? null : confirmations(transfer.network(), transfer.height()),
                 transfer.reasonCode(),
                 transfer.reason(),
-                transfer.createdAtMillis(),
-                transfer.updatedAtMillis(),
+                transfer.request().createdAtMillis(),
+                transfer.status().updatedAtMillis(),
                 history);
     }
 

@@ -32,8 +32,8 @@ final class Health {
 
         @Override
         public HealthCheckResponse call() {
-            long writerSilence = writer.heartbeat().silentMillis();
-            long roundsSilence = tracker.heartbeat().silentMillis();
+            long writerSilence = writer.progress().silentMillis();
+            long roundsSilence = tracker.progress().silentMillis();
             return HealthCheckResponse.named("progress")
                     .status(Math.max(writerSilence, roundsSilence) < MAX_SILENCE_MILLIS)
                     .withData("deskSilentMillis", writerSilence)

@@ -22,12 +22,12 @@ import dev.rensa.wallet.store.JdbcVaultStore;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.transfer.AccountSearch;
-import dev.rensa.wallet.transfer.Engine;
-import dev.rensa.wallet.transfer.LaneStore;
+import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.Tracker;
+import dev.rensa.wallet.transfer.TransferEngine;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.TransferWriter;
 import io.agroal.api.AgroalDataSource;
@@ -172,31 +172,32 @@ class Wiring {
 
     @Produces
     @Singleton
-    Engine engine(
+    TransferEngine engine(
             TransferStore store,
             ReconciliationStore reconciliation,
             ReceivedStore received,
             PayoutStore payouts,
-            LaneStore lanes,
+            LeaseStore leases,
             Wallets wallets,
             Nodes nodes,
             Tracker.Settings settings) {
-        return new Engine(store, reconciliation, received, payouts, lanes, wallets, nodes, settings, random, clock);
+        return new TransferEngine(
+                store, reconciliation, received, payouts, leases, wallets, nodes, settings, random, clock);
     }
 
-    void close(@Disposes Engine engine) {
+    void close(@Disposes TransferEngine engine) {
         engine.close();
     }
 
     @Produces
     @Singleton
-    TransferWriter writer(Engine engine) {
+    TransferWriter writer(TransferEngine engine) {
         return engine.writer();
     }
 
     @Produces
     @Singleton
-    Restoration restoration(Engine engine) {
+    Restoration restoration(TransferEngine engine) {
         return engine.restoration();
     }
 
@@ -214,7 +215,7 @@ class Wiring {
 
     @Produces
     @Singleton
-    Tracker tracker(Engine engine) {
+    Tracker tracker(TransferEngine engine) {
         return engine.tracker();
     }
 

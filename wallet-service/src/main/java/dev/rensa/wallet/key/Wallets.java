@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Makes wallets, adds accounts, and hands signing keys to the lanes. Thread-safe. */
+/** Makes wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
 public final class Wallets {
 
     /** Keys kept decrypted: a signing wallet must not run PBKDF2 for every transfer. */
@@ -292,7 +292,9 @@ public final class Wallets {
         }
     }
 
-    /** Keeps a copy, unless the vault was locked since: a key that a signer derived meanwhile must not outlive the lock. */
+    /**
+     * Keeps a copy, unless the vault was locked since: a key that a signer derived meanwhile must not outlive the lock.
+     */
     private void keepUnlessLocked(PrivateKey key, long locksBefore) {
         synchronized (keys) {
             if (locks != locksBefore) {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class AccountViews {
 
     /**
-     * Maximum age of a cached response, in milliseconds. Stale data is harmless, because a lane adds the funds that it
-     * has reserved since.
+     * Maximum age of a cached response, in milliseconds. Stale data is harmless, because the writer adds the funds that
+     * it has reserved since.
      */
     private static final long MAX_AGE_MILLIS = 200;
 

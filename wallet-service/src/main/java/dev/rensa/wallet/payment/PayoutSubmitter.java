@@ -4,9 +4,9 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.SpendingRules;
-import dev.rensa.wallet.transfer.Engine;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.Payouts;
+import dev.rensa.wallet.transfer.TransferEngine;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public final class PayoutSubmitter {
     private final Payouts payouts;
     private final SpendingRules rules;
 
-    PayoutSubmitter(Wallets wallets, Engine engine, SpendingRules rules) {
+    PayoutSubmitter(Wallets wallets, TransferEngine engine, SpendingRules rules) {
         this.wallets = wallets;
         this.payouts = engine.payouts();
         this.rules = rules;

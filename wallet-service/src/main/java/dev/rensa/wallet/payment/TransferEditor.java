@@ -8,8 +8,8 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
-import dev.rensa.wallet.transfer.Engine;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferEngine;
 import dev.rensa.wallet.transfer.TransferReplacements;
 import dev.rensa.wallet.transfer.WriterReplies;
 import jakarta.inject.Singleton;
@@ -25,7 +25,7 @@ public final class TransferEditor {
     private final TransferReplacements replacements;
     private final SpendingRules rules;
 
-    TransferEditor(Wallets wallets, Nodes nodes, AccountViews accounts, Engine engine, SpendingRules rules) {
+    TransferEditor(Wallets wallets, Nodes nodes, AccountViews accounts, TransferEngine engine, SpendingRules rules) {
         this.wallets = wallets;
         this.nodes = nodes;
         this.accounts = accounts;

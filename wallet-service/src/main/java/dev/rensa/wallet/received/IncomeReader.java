@@ -3,6 +3,7 @@ package dev.rensa.wallet.received;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.Account;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Gatherers;
 
 /**
  * Finds the payments to this wallet's accounts in blocks. It looks up recipients in the store, a few hundred at a time.
@@ -51,38 +53,41 @@ public final class IncomeReader {
     private Map<PublicKey, Account> owners(List<Block> blocks) {
         Set<PublicKey> paid = new LinkedHashSet<>();
         for (Block block : blocks) {
-            paid.add(block.header().miner());
-            block.transactions().stream().filter(IncomeReader::brings).forEach(each -> paid.add(each.recipient()));
+            paid.add(reward(block).account());
+            block.transactions().forEach(each -> credits(each).forEach(credit -> paid.add(credit.account())));
         }
         Map<PublicKey, Account> owners = new HashMap<>();
-        List<PublicKey> keys = List.copyOf(paid);
-        for (int from = 0; from < keys.size(); from += ReceivedStore.MAX_KEYS) {
+
+        for (List<PublicKey> keys : paid.stream()
+                .gather(Gatherers.windowFixed(ReceivedStore.MAX_KEYS))
+                .toList()) {
             progress.run();
-            owners.putAll(store.owners(keys.subList(from, Math.min(keys.size(), from + ReceivedStore.MAX_KEYS))));
+            owners.putAll(store.owners(keys));
         }
         return owners;
     }
 
     private void read(Block block, Map<PublicKey, Account> owners, List<ReceivedPayment> received) {
-        Account miner = owners.get(block.header().miner());
+        Effect.Credit reward = reward(block);
+        Account miner = owners.get(reward.account());
         if (miner != null) {
-            received.add(reward(block, miner));
+            received.add(ReceivedPayment.reward(
+                    network, miner, reward.amount(), place(block, ReceivedPayment.REWARD_POSITION)));
         }
         for (int i = 0; i < block.transactions().size(); i++) {
             Transaction transaction = block.transactions().get(i);
-            Account account = owners.get(transaction.recipient());
-            if (account != null && brings(transaction)) {
-                received.add(ReceivedPayment.payment(network, account, transaction, place(block, i)));
+            for (Effect.Credit credit : credits(transaction)) {
+                Account account = owners.get(credit.account());
+                if (account != null) {
+                    received.add(
+                            ReceivedPayment.payment(network, account, transaction, credit.amount(), place(block, i)));
+                }
             }
         }
     }
 
-    private ReceivedPayment reward(Block block, Account miner) {
-        Amount reward = subsidyAt.apply(block.height());
-        for (Transaction transaction : block.transactions()) {
-            reward = reward.plus(transaction.fee());
-        }
-        return ReceivedPayment.reward(network, miner, reward, place(block, ReceivedPayment.REWARD_POSITION));
+    private Effect.Credit reward(Block block) {
+        return Effect.reward(block, subsidyAt.apply(block.height()));
     }
 
     private static ReceivedPayment.Place place(Block block, int position) {
@@ -91,7 +96,11 @@ public final class IncomeReader {
     }
 
     /** Self-payments are not income. */
-    private static boolean brings(Transaction transaction) {
-        return !transaction.recipient().equals(transaction.sender());
+    private static List<Effect.Credit> credits(Transaction transaction) {
+        return Effect.of(transaction).stream()
+                .filter(effect ->
+                        effect instanceof Effect.Credit && !effect.account().equals(transaction.sender()))
+                .map(Effect.Credit.class::cast)
+                .toList();
     }
 }

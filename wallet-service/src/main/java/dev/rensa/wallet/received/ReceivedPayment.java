@@ -97,9 +97,9 @@ public record ReceivedPayment(
                 0);
     }
 
-    static ReceivedPayment payment(BlockHash network, Account account, Transaction paid, Place place) {
+    static ReceivedPayment payment(BlockHash network, Account account, Transaction paid, Amount amount, Place place) {
         Hash id = Hash.of(paid.id().toBytes());
-        return seen(network, id, Kind.PAYMENT, account, paid.sender(), paid.amount(), paid.memo(), place);
+        return seen(network, id, Kind.PAYMENT, account, paid.sender(), amount, paid.memo(), place);
     }
 
     static ReceivedPayment reward(BlockHash network, Account miner, Amount amount, Place place) {

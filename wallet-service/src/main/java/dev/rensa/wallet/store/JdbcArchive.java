@@ -68,7 +68,7 @@ public final class JdbcArchive implements Archive {
     /**
      * Makes an archive.
      *
-     * @param self the name under which this process holds its lanes, if it does
+     * @param self the name under which this process holds its accounts, if it does
      */
     public JdbcArchive(Database database, Supplier<@Nullable ReplicaId> self) {
         this.database = database;

@@ -7,6 +7,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
@@ -50,23 +51,25 @@ final class TransferRows {
 
     /** The parameters of {@link #INSERT}. */
     static List<@Nullable Object> insertValues(Transfer transfer) {
-        Order order = transfer.order();
-        Hash mark = transfer.mark();
+        Transfer.Payer payer = transfer.payer();
+        Transfer.Request request = transfer.request();
+        Order order = request.order();
+        Hash mark = request.mark();
         return Sql.values(
                 transfer.id().value(),
-                transfer.network().toHex(),
-                transfer.wallet().value(),
-                transfer.account(),
-                transfer.sender().toHex(),
-                transfer.kind(),
+                payer.network().toHex(),
+                payer.wallet().value(),
+                payer.account(),
+                payer.sender().toHex(),
+                request.kind(),
                 order.recipient().toHex(),
                 order.amount().mon(),
                 order.fee().mon(),
                 order.validUntil(),
                 order.memo(),
-                text(transfer.idempotencyKey()),
-                transfer.requestHash(),
-                transfer.createdAtMillis(),
+                text(request.idempotencyKey()),
+                request.hash(),
+                request.createdAtMillis(),
                 progress(transfer),
                 signing(transfer),
                 text(mark == null ? null : mark.toHex()));
@@ -78,7 +81,7 @@ final class TransferRows {
         return List.of(
                 transfer.state().code(),
                 transfer.version(),
-                transfer.updatedAtMillis(),
+                transfer.status().updatedAtMillis(),
                 Sql.typed(transfer.height(), JDBCType.BIGINT),
                 text(block == null ? null : block.toHex()),
                 text(transfer.reasonCode()),
@@ -140,29 +143,29 @@ final class TransferRows {
         String raw = row.getString("raw");
         String block = row.getString("block");
         String mark = row.getString("mark");
+        String reasonCode = row.getString("reason_code");
         return new Transfer(
                 new TransferId(row.getString("id")),
-                BlockHash.fromHex(row.getString("network")),
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
-                PublicKey.fromHex(row.getString("sender")),
-                row.getString("kind"),
-                readOrder(row),
-                row.getString("named"),
-                row.getString("request_hash"),
-                mark == null ? null : Hash.fromHex(mark),
-                row.getLong("created_at"),
-                TransferState.ofCode(row.getString("state")),
-                row.getInt("version"),
-                row.getLong("updated_at"),
-                Sql.nullableLong(row, "nonce"),
-                raw == null ? null : decode(raw),
-                List.of(),
-                Sql.nullableLong(row, "height"),
-                block == null ? null : BlockHash.fromHex(block),
-                row.getString("reason_code"),
-                row.getString("reason"),
-                row.getInt("chain"));
+                new Transfer.Payer(
+                        BlockHash.fromHex(row.getString("network")),
+                        new WalletId(row.getString("wallet_id")),
+                        row.getInt("account_index"),
+                        PublicKey.fromHex(row.getString("sender"))),
+                new Transfer.Request(
+                        row.getString("kind"),
+                        readOrder(row),
+                        row.getString("named"),
+                        row.getString("request_hash"),
+                        mark == null ? null : Hash.fromHex(mark),
+                        row.getLong("created_at")),
+                new Transfer.Status(
+                        TransferState.ofCode(row.getString("state")),
+                        row.getInt("version"),
+                        row.getLong("updated_at"),
+                        reasonCode == null ? null : new Transfer.Reason(reasonCode, row.getString("reason")),
+                        row.getInt("chain")),
+                new Transfer.Signing(Sql.nullableLong(row, "nonce"), raw == null ? null : decode(raw), List.of()),
+                block == null ? null : new FollowedBlock(row.getLong("height"), BlockHash.fromHex(block)));
     }
 
     static TransferEvent readEvent(ResultSet row) throws SQLException {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Updates existing transfers in the order of their changes. Consecutive transfers that take the same step, such as those
- * of one block, share a statement. Both databases prepare the conditions of all partial indexes again for each
+ * Updates existing transfers in the order of their changes. Consecutive transfers that take the same step, such as
+ * those of one block, share a statement. Both databases prepare the conditions of all partial indexes again for each
  * statement, which costs more than changing a row.
  */
 final class TransferUpdates {
@@ -62,13 +62,8 @@ final class TransferUpdates {
         return first.keepsTransaction()
                 && other.keepsTransaction()
                 && first.firstVersion() == other.firstVersion()
-                && one.state() == two.state()
-                && one.version() == two.version()
-                && one.updatedAtMillis() == two.updatedAtMillis()
-                && Objects.equals(one.height(), two.height())
-                && Objects.equals(one.block(), two.block())
-                && Objects.equals(one.reasonCode(), two.reasonCode())
-                && Objects.equals(one.reason(), two.reason());
+                && one.status().equals(two.status())
+                && Objects.equals(one.minedIn(), two.minedIn());
     }
 
     private static void writeTogether(Sql sql, List<Change> changes) throws SQLException {

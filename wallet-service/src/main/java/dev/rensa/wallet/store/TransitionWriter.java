@@ -52,7 +52,7 @@ final class TransitionWriter {
         return Sql.values(
                 after.id().value(),
                 after.version(),
-                after.updatedAtMillis(),
+                after.status().updatedAtMillis(),
                 after.state().code(),
                 transition.actor(),
                 transition.cause(),

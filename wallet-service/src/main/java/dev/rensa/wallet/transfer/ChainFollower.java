@@ -21,10 +21,10 @@ import java.util.Optional;
 final class ChainFollower {
 
     /** Maximum number of blocks per round, which limits its duration. */
-    private static final int MAX_BLOCKS_A_ROUND = 500;
+    private static final int MAX_BLOCKS_PER_ROUND = 500;
 
     /** Blocks committed together. */
-    private static final int MAX_BLOCKS_A_COMMIT = 50;
+    private static final int MAX_BLOCKS_PER_COMMIT = 50;
 
     /** The first mined block is always kept. Its hash distinguishes a reset chain from a lagging one. */
     static final long FIRST_MINED = 1;
@@ -37,7 +37,7 @@ final class ChainFollower {
     private final ReceivedStore received;
 
     private final int confirmations;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
 
     private final FollowedChain recorded;
     private final NavigableMap<Long, BlockHash> followed;
@@ -54,15 +54,15 @@ final class ChainFollower {
             ReceivedStore received,
             TransferWriter writer,
             int confirmations,
-            Heartbeat heartbeat) {
+            ProgressMonitor monitor) {
         this.network = network.hash();
 
         this.writer = writer;
         this.received = received;
 
         this.confirmations = confirmations;
-        this.heartbeat = heartbeat;
-        IncomeReader incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
+        this.monitor = monitor;
+        IncomeReader incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
         this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
         this.followed = recorded.blocks();
         this.forks = new ForkFinder(network.hash(), reconciliation);
@@ -138,7 +138,7 @@ final class ChainFollower {
         FollowedBlock fork = forks.find(chain, status.height(), followed);
         boolean sharesNothing = fork.height() == 0 && hasLessWork(status);
         if (sharesNothing && !ChainResetDetector.isYoung(height())) {
-            if (resetDetector.isCertain(chain, followed)) {
+            if (resetDetector.isConfirmed(chain, followed)) {
                 recorded.reset(new BigInteger(status.work()));
             }
             return false;
@@ -157,7 +157,7 @@ final class ChainFollower {
             connect(chain, fork, status);
             return true;
         } catch (UnknownHistoryException e) {
-            return passOver(chain, fork, status, e);
+            return skipUnavailable(chain, fork, status, e);
         }
     }
 
@@ -168,19 +168,19 @@ final class ChainFollower {
     private void begin(ChainReader chain, StatusView status, BlockHash tip) {
         List<FollowedBlock> first = new ArrayList<>();
         first.add(new FollowedBlock(0, network));
-        boolean idle = WriterReplies.await(writer.with(network, ledger -> ledger.openCount() == 0));
+        boolean idle = writer.call(network, state -> state.open().count() == 0);
         if (idle && status.height() > 0) {
             if (status.height() > FIRST_MINED) {
                 chain.hashAt(FIRST_MINED).ifPresent(hash -> first.add(new FollowedBlock(FIRST_MINED, hash)));
             }
             first.add(new FollowedBlock(status.height(), tip));
-            searchForWhatCameBefore();
+            requestHistorySearch();
         }
         recorded.commit(first.getFirst(), first, List.of(), new BigInteger(status.work()));
     }
 
     /** An account added while no node was available may have payments in the skipped blocks. */
-    private void searchForWhatCameBefore() {
+    private void requestHistorySearch() {
         if (received.hasAccounts()) {
             received.requestSearch(network);
         }
@@ -201,11 +201,11 @@ final class ChainFollower {
         long fork = shared.height();
         FollowedBlock disconnectFrom = shared;
         BlockHash parent = shared.hash();
-        long target = Math.min(status.height(), fork + MAX_BLOCKS_A_ROUND);
+        long target = Math.min(status.height(), fork + MAX_BLOCKS_PER_ROUND);
         List<FollowedBlock> connected = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
         for (long height = fork + 1; height <= target; height++) {
-            heartbeat.beat();
+            monitor.report();
             Optional<Block> block = read(chain, height, fork);
             if (block.isEmpty() || !block.get().header().parent().equals(parent)) {
                 // The chain changed during the read. The next round handles the change.
@@ -214,7 +214,7 @@ final class ChainFollower {
             parent = block.get().hash();
             blocks.add(block.get());
             connected.add(new FollowedBlock(height, parent));
-            if (connected.size() == MAX_BLOCKS_A_COMMIT) {
+            if (connected.size() == MAX_BLOCKS_PER_COMMIT) {
                 if (!recorded.commit(disconnectFrom, connected, blocks, work)) {
                     return;
                 }
@@ -250,10 +250,10 @@ final class ChainFollower {
      *
      * @return whether the node is on the chain followed
      */
-    private boolean passOver(ChainReader chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
+    private boolean skipUnavailable(
+            ChainReader chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
         long fork = shared.height();
-        if (WriterReplies.await(
-                writer.with(network, ledger -> ledger.open().stream().anyMatch(Transfer::isHeld)))) {
+        if (writer.call(network, state -> state.open().all().stream().anyMatch(Transfer::isHeld))) {
             gaps.log("stopped following the chain at height " + fork
                     + ", because later blocks may pay held transfers of a backup: " + why.getMessage());
             return fork == height();
@@ -269,8 +269,8 @@ final class ChainFollower {
                 fork + 1,
                 last,
                 why.getMessage());
-        if (WriterReplies.await(writer.with(network, Ledger::keepsChain))) {
-            searchForWhatCameBefore();
+        if (writer.call(network, state -> state.leases().holdsChain())) {
+            requestHistorySearch();
         }
         List<FollowedBlock> passed = new ArrayList<>();
         if (fork < FIRST_MINED && last > FIRST_MINED) {

@@ -30,7 +30,7 @@ final class ChainResetDetector {
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
      * wiped node must not end payments that other nodes still have.
      */
-    boolean isCertain(ChainReader chain, NavigableMap<Long, BlockHash> followed) {
+    boolean isConfirmed(ChainReader chain, NavigableMap<Long, BlockHash> followed) {
         BlockHash first = followed.get(ChainFollower.FIRST_MINED);
         boolean isSeen = first != null
                 && followed.lastKey() >= MIN_HEIGHT
@@ -46,8 +46,9 @@ final class ChainResetDetector {
     }
 
     /**
-     * Checks whether a chain went back that ends below the followed one. A node that is down may have the missing blocks,
-     * so every node must answer for several rounds. A node that advances may be catching up, so the count starts again.
+     * Checks whether a chain went back that ends below the followed one. A node that is down may have the missing
+     * blocks, so every node must answer for several rounds. A node that advances may be catching up, so the count
+     * starts again.
      *
      * @param mayLag whether the node's chain contradicts no block that the wallet knows
      */
@@ -71,18 +72,18 @@ final class ChainResetDetector {
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */
-    static void end(Ledger ledger) {
+    static void end(TransferJournal journal) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "the network {0} was reset: all known blocks are gone, and open transfers fail",
-                ledger.network());
-        for (Transfer transfer : ledger.open()) {
-            ledger.end(
+                journal.network());
+        for (Transfer transfer : journal.open().all()) {
+            journal.end(
                     transfer,
                     TransferState.FAILED,
                     Transfer.NETWORK_RESET,
                     "the network was reset, and its former chain is gone");
         }
-        ledger.forgetLanes();
+        journal.open().resetQueues();
     }
 }

@@ -2,7 +2,6 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Advances stored requests in separate commands. The client already has its response, which stays true if this fails.
@@ -11,23 +10,23 @@ import java.util.function.Consumer;
 final class FollowUpCommands {
 
     /** Transfers that get nonces and signatures in one commit. Other commands run between these commits. */
-    private static final int MAX_A_COMMIT = 512;
+    private static final int MAX_PER_COMMIT = 512;
 
     private final TransferWriter writer;
-    private final Consumer<List<Transfer>> broadcaster;
+    private final Outbox outbox;
 
-    FollowUpCommands(TransferWriter writer, Consumer<List<Transfer>> broadcaster) {
+    FollowUpCommands(TransferWriter writer, Outbox outbox) {
         this.writer = writer;
-        this.broadcaster = broadcaster;
+        this.outbox = outbox;
     }
 
     /** Schedules nonce assignment and signing. Runs on the writer thread. */
     void later(BlockHash network, List<Transfer> requested) {
         List<TransferId> ids = requested.stream().map(Transfer::id).toList();
-        for (int from = 0; from < ids.size(); from += MAX_A_COMMIT) {
-            List<TransferId> some = ids.subList(from, Math.min(ids.size(), from + MAX_A_COMMIT));
-            var _ = writer.with(network, ledger -> {
-                broadcaster.accept(ledger.advance(ledger.requested(some)));
+        for (int from = 0; from < ids.size(); from += MAX_PER_COMMIT) {
+            List<TransferId> some = ids.subList(from, Math.min(ids.size(), from + MAX_PER_COMMIT));
+            var _ = writer.submit(network, state -> {
+                outbox.add(state.sequencer().advance(state.open().requested(some)));
                 return true;
             });
         }

@@ -18,8 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks that this process has followed. Applies new ones to the ledger, and stores them if this process keeps the
- * chain. Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only read.
+ * The blocks that this process has followed. Applies new ones to the transfers, and stores them if this process holds
+ * the chain. Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only
+ * read.
  */
 final class FollowedChain {
 
@@ -34,7 +35,9 @@ final class FollowedChain {
     private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
     private BigInteger bestWork = BigInteger.ZERO;
 
-    /** The replica id under which this process stored the followed blocks; null if another process may have stored them. */
+    /**
+     * The replica id under which this process stored the followed blocks; null if another process may have stored them.
+     */
     private @Nullable ReplicaId writtenAs;
 
     FollowedChain(
@@ -65,26 +68,26 @@ final class FollowedChain {
 
     /** Continues from the stored blocks if this process has begun to keep the chain, or has lost its lease. */
     void resume() {
-        WriterReplies.await(writer.with(network, this::takesOver));
+        writer.call(network, this::takesOver);
     }
 
     /** Begins again at block 0, because the network was reset. */
     void reset(BigInteger work) {
-        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
-            if (takesOver(ledger)) {
+        boolean isApplied = writer.call(network, state -> {
+            if (takesOver(state)) {
                 return false;
             }
-            ChainResetDetector.end(ledger);
+            ChainResetDetector.end(state.journal());
             write(
-                    ledger,
+                    state,
                     TransferStore.CHAIN_RESET,
                     List.of(new FollowedBlock(0, network)),
                     work,
                     List.of(),
                     Findings.NONE);
             return true;
-        }));
-        if (isEntered) {
+        });
+        if (isApplied) {
             followed.clear();
             followed.put(0L, network);
             bestWork = work;
@@ -99,36 +102,40 @@ final class FollowedChain {
      * @return false if another process stored different ones; the next round continues from those
      */
     boolean commit(FollowedBlock fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
-        List<FollowedBlock> entered = List.copyOf(connected);
-        List<Block> brought = List.copyOf(blocks);
-        List<ReceivedPayment> received = incomes.read(brought);
-        Optional<List<Transaction>> unknown = unknownIn(brought);
-        boolean isEntered = WriterReplies.await(writer.with(network, ledger -> {
-            if (takesOver(ledger) || (ledger.keepsChain() && unknown.isEmpty())) {
+        List<FollowedBlock> applied = List.copyOf(connected);
+        List<Block> bodies = List.copyOf(blocks);
+        List<ReceivedPayment> received = incomes.read(bodies);
+        Optional<List<Transaction>> unknown = unknownIn(bodies);
+        boolean isApplied = writer.call(network, state -> {
+            if (takesOver(state) || (state.leases().holdsChain() && unknown.isEmpty())) {
                 return false;
             }
             if (!followed.isEmpty() && fork.height() < followed.lastKey()) {
-                disconnect(ledger, fork.height());
+                disconnect(state, fork.height());
             }
-            brought.forEach(block -> BlockEntry.mine(ledger, block));
-            if (!entered.isEmpty()) {
-                BlockEntry.settle(ledger, entered, confirmations);
+            bodies.forEach(block -> BlockApplier.mine(state, block));
+            if (!applied.isEmpty()) {
+                BlockApplier.settle(state.journal(), applied, confirmations);
             }
-            Findings findings = findings(fork.height(), brought, unknown.orElse(List.of()), ledger.now());
-            write(ledger, fork.height(), entered, work, received, findings);
+            Findings findings = findings(
+                    fork.height(),
+                    bodies,
+                    unknown.orElse(List.of()),
+                    state.journal().now());
+            write(state, fork.height(), applied, work, received, findings);
             return true;
-        }));
-        if (isEntered) {
-            remember(fork, entered);
+        });
+        if (isApplied) {
+            remember(fork, applied);
             bestWork = work;
         }
-        return isEntered;
+        return isApplied;
     }
 
-    private void remember(FollowedBlock fork, List<FollowedBlock> entered) {
+    private void remember(FollowedBlock fork, List<FollowedBlock> applied) {
         followed.tailMap(fork.height(), false).clear();
         followed.put(fork.height(), fork.hash());
-        entered.forEach(block -> followed.put(block.height(), block.hash()));
+        applied.forEach(block -> followed.put(block.height(), block.hash()));
         while (followed.size() > TransferStore.MAX_FOLLOWED_BLOCKS) {
             followed.remove(Objects.requireNonNull(followed.higherKey(ChainFollower.FIRST_MINED)));
         }
@@ -139,15 +146,15 @@ final class FollowedChain {
      * stored before its transaction is sent, so the answer stays true until the commit.
      */
     private Optional<List<Transaction>> unknownIn(List<Block> blocks) {
-        Optional<List<Transaction>> notOpenHere = WriterReplies.await(writer.with(
+        Optional<List<Transaction>> notOpenHere = writer.call(
                 network,
-                ledger -> !ledger.keepsChain()
+                state -> !state.leases().holdsChain()
                         ? Optional.empty()
                         : Optional.of(blocks.stream()
                                 .flatMap(block -> block.transactions().stream())
                                 .filter(transaction ->
-                                        ledger.find(transaction.id()).isEmpty())
-                                .toList())));
+                                        state.open().find(transaction.id()).isEmpty())
+                                .toList()));
         return notOpenHere.map(transactions -> reconciliation.unrecorded(network, transactions));
     }
 
@@ -178,14 +185,14 @@ final class FollowedChain {
                         .isPresent();
     }
 
-    private void disconnect(Ledger ledger, long fork) {
+    private void disconnect(WriterState state, long fork) {
         LOG.log(
                 System.Logger.Level.INFO,
                 "the chain was reorganised above height {0}; the previous tip was at {1}",
                 fork,
                 followed.lastKey());
-        BlockEntry.undo(
-                ledger,
+        BlockApplier.undo(
+                state,
                 fork,
                 store.finalAbove(network, fork).stream()
                         .filter(this::wasFollowed)
@@ -208,17 +215,17 @@ final class FollowedChain {
      * Only one process records blocks and their payments. A successor continues from the stored blocks, even if it has
      * read further itself. Transfers that it saw in other blocks are checked against the chain again.
      */
-    private boolean takesOver(Ledger ledger) {
-        if (!ledger.keepsChain() || ledger.replica().equals(writtenAs)) {
+    private boolean takesOver(WriterState state) {
+        if (!state.leases().holdsChain() || state.leases().replica().equals(writtenAs)) {
             return false;
         }
         NavigableMap<Long, BlockHash> before = new TreeMap<>(followed);
         readWritten();
-        writtenAs = ledger.replica();
+        writtenAs = state.leases().replica();
         if (before.equals(followed)) {
             return false;
         }
-        ledger.doubtAll();
+        state.loader().markAllUnchecked();
         return true;
     }
 
@@ -229,21 +236,27 @@ final class FollowedChain {
     }
 
     private void write(
-            Ledger ledger,
+            WriterState state,
             long fork,
-            List<FollowedBlock> entered,
+            List<FollowedBlock> applied,
             BigInteger work,
             List<ReceivedPayment> received,
             Findings findings) {
-        if (ledger.keepsChain()) {
-            ledger.commit(fork, entered, work, new Income(received, confirmations, ledger.now()), findings);
+        if (state.leases().holdsChain()) {
+            state.journal()
+                    .commit(
+                            fork,
+                            applied,
+                            work,
+                            new Income(received, confirmations, state.journal().now()),
+                            findings);
             findings.divergences().forEach(each -> LOG.log(System.Logger.Level.WARNING, each.detail()));
             if (!findings.unknown().isEmpty()) {
-                ledger.recognition().refresh();
+                state.recognition().refresh();
             }
         } else {
             writtenAs = null;
-            ledger.commit();
+            state.journal().commit();
         }
     }
 }

@@ -6,7 +6,10 @@ import java.util.List;
 /** Checks the balance and the limit of open transfers before a request is accepted. */
 final class Funds {
 
-    /** Open transfers that this process holds in memory at most, of all its lanes; further requests are refused until some are final. */
+    /**
+     * Open transfers that this process holds in memory at most, of all its accounts; further requests are refused until
+     * some are final.
+     */
     static final int MAX_OPEN = 200_000;
 
     private Funds() {}

@@ -20,14 +20,14 @@ import java.util.Optional;
 final class HistorySearch {
 
     /** Blocks per round, so that new blocks do not wait long. They are in memory together. */
-    private static final int MAX_BLOCKS_A_ROUND = 50;
+    private static final int MAX_BLOCKS_PER_ROUND = 50;
 
     private final Network network;
     private final TransferStore store;
     private final ReceivedStore received;
     private final TransferWriter writer;
     private final int confirmations;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
     private final IncomeReader incomes;
 
     /** The request whose missing blocks are left for later; 0 for none, as requests count from 1. */
@@ -42,14 +42,14 @@ final class HistorySearch {
             ReceivedStore received,
             TransferWriter writer,
             int confirmations,
-            Heartbeat heartbeat) {
+            ProgressMonitor monitor) {
         this.network = network;
         this.store = store;
         this.received = received;
         this.writer = writer;
         this.confirmations = confirmations;
-        this.heartbeat = heartbeat;
-        this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, heartbeat::beat);
+        this.monitor = monitor;
+        this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
     }
 
     /**
@@ -59,9 +59,10 @@ final class HistorySearch {
      * @param follower is at or below the best node's height, and handles newer blocks
      * @throws UnknownHistoryException if only blocks are left that no node has
      */
-    void goOn(ChainReader chain, ChainFollower follower) {
+    void resume(ChainReader chain, ChainFollower follower) {
         Optional<Search> asked = received.search(network.hash());
-        if (asked.isEmpty() || !WriterReplies.await(writer.with(network.hash(), Ledger::keepsChain))) {
+        if (asked.isEmpty()
+                || !writer.call(network.hash(), state -> state.leases().holdsChain())) {
             aheadOf = 0;
             return;
         }
@@ -76,12 +77,12 @@ final class HistorySearch {
                 aheadOf = 0;
             });
         } catch (UnknownHistoryException e) {
-            goOnAbove(chain, follower, new Search(search.request(), search.nextHeight(), end), end, e);
+            resumeAbove(chain, follower, new Search(search.request(), search.nextHeight(), end), end, e);
         }
     }
 
     /** The progress that is written stays where the missing blocks begin: after a restart these are read again. */
-    private void goOnAbove(
+    private void resumeAbove(
             ChainReader chain, ChainFollower follower, Search stays, long end, UnknownHistoryException why) {
         if (aheadOf != stays.request()) {
             aheadOf = stays.request();
@@ -98,10 +99,10 @@ final class HistorySearch {
 
     /** Some blocks from a height on; empty while the chain is being reorganised. */
     private Optional<List<Block>> read(ChainReader chain, ChainFollower follower, long from, long end) {
-        long last = Math.min(end, from + MAX_BLOCKS_A_ROUND - 1);
+        long last = Math.min(end, from + MAX_BLOCKS_PER_ROUND - 1);
         List<Block> blocks = new ArrayList<>();
         for (long height = from; height <= last; height++) {
-            heartbeat.beat();
+            monitor.report();
             Optional<Block> block = chain.block(height);
             if (block.isEmpty() || follower.contradicts(block.get())) {
                 // Retried after the follower has caught up.
@@ -114,16 +115,15 @@ final class HistorySearch {
 
     private void enter(List<Block> blocks, ChainFollower follower, Search progress) {
         List<ReceivedPayment> found = incomes.read(blocks);
-        WriterReplies.await(writer.with(network.hash(), ledger -> {
-            if (ledger.keepsChain()) {
+        writer.run(network.hash(), state -> {
+            if (state.leases().holdsChain()) {
                 store.recordFound(
-                        ledger.replica(),
+                        state.leases().replica(),
                         network.hash(),
-                        new Income(found, confirmations, ledger.now()),
+                        new Income(found, confirmations, state.journal().now()),
                         follower.height(),
                         progress);
             }
-            return true;
-        }));
+        });
     }
 }

@@ -43,7 +43,7 @@ final class IdempotencyKeys {
         String key = request.idempotencyKey();
         Transfer earlier =
                 key == null ? null : transfers.get(new Name(request.from().wallet(), key));
-        if (earlier != null && !earlier.requestHash().equals(request.requestHash())) {
+        if (earlier != null && !earlier.request().hash().equals(request.requestHash())) {
             throw new TransferRefusedException(
                     TransferRefusedException.KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made transfer " + earlier.id()
@@ -54,7 +54,7 @@ final class IdempotencyKeys {
 
     /** Maps the transfer's idempotency key to it. */
     void add(Transfer transfer) {
-        String key = transfer.idempotencyKey();
+        String key = transfer.request().idempotencyKey();
         if (key != null) {
             transfers.put(new Name(transfer.wallet(), key), transfer);
         }

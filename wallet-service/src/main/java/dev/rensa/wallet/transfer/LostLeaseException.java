@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.io.Serial;
 
-/** The lease of this process expired and others took its lanes, or the database went back. Nothing was written. */
+/** The lease of this process expired and others took its accounts, or the database went back. Nothing was written. */
 public final class LostLeaseException extends RuntimeException {
 
     @Serial

@@ -16,12 +16,12 @@ final class LostTransferCheck {
 
     private final TransferStore store;
     private final TransferWriter writer;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
 
-    LostTransferCheck(TransferStore store, TransferWriter writer, Heartbeat heartbeat) {
+    LostTransferCheck(TransferStore store, TransferWriter writer, ProgressMonitor monitor) {
         this.store = store;
         this.writer = writer;
-        this.heartbeat = heartbeat;
+        this.monitor = monitor;
     }
 
     /** Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round. */
@@ -30,14 +30,13 @@ final class LostTransferCheck {
             return;
         }
         BlockHash network = follower.network();
-        List<PublicKey> senders = WriterReplies.await(
-                writer.with(network, ledger -> ledger.unchecked().senders()));
+        List<PublicKey> senders =
+                writer.call(network, state -> state.unchecked().senders());
         for (PublicKey sender : senders) {
             lostOf(sender, chain, follower)
-                    .ifPresent(lost -> WriterReplies.await(writer.with(network, ledger -> {
-                        reopen(ledger, sender, lost);
-                        return true;
-                    })));
+                    .ifPresent(lost -> writer.run(network, state -> {
+                        reopen(state, sender, lost);
+                    }));
         }
     }
 
@@ -46,11 +45,11 @@ final class LostTransferCheck {
         List<Transfer> lost = new ArrayList<>();
         long below = Long.MAX_VALUE;
         while (true) {
-            heartbeat.beat();
+            monitor.report();
             Transfer transfer =
                     store.lastFinal(follower.network(), sender, below).orElse(null);
             // A transfer without a mark may be from before a network reset of which the database has no note.
-            if (transfer == null || transfer.mark() == null) {
+            if (transfer == null || transfer.request().mark() == null) {
                 return Optional.of(lost);
             }
             long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
@@ -72,27 +71,28 @@ final class LostTransferCheck {
 
     /** Whether the wallet has found that the chain lost this height since the transfer became final. */
     private boolean wentBackBelow(Transfer transfer, long height) {
-        DivergenceNotice last = WriterReplies.await(writer.with(
+        DivergenceNotice last = writer.call(
                         transfer.network(),
-                        ledger -> Optional.ofNullable(ledger.recognition().lastDivergence())))
+                        state -> Optional.ofNullable(state.recognition().lastDivergence()))
                 .orElse(null);
         return last != null
                 && last.type() == NoticeType.CHAIN_BEHIND
                 && last.divergence().block().height() >= height
-                && last.atMillis() >= transfer.updatedAtMillis();
+                && last.atMillis() >= transfer.status().updatedAtMillis();
     }
 
-    private void reopen(Ledger ledger, PublicKey sender, List<Transfer> lost) {
+    private void reopen(WriterState state, PublicKey sender, List<Transfer> lost) {
         if (!lost.isEmpty()) {
-            ledger.claim(List.of(sender));
-            if (!ledger.holds(sender) || !lost.stream().allMatch(this::isUnchanged)) {
+            state.loader().claim(List.of(sender));
+            if (!state.leases().holds(sender) || !lost.stream().allMatch(this::isUnchanged)) {
                 return;
             }
             // Blocks that were read already may contain it again.
-            lost.forEach(transfer -> BlockEntry.reopen(ledger, transfer).ifPresent(ledger.unchecked()::add));
-            ledger.commit();
+            lost.forEach(
+                    transfer -> BlockApplier.reopen(state.journal(), transfer).ifPresent(state.unchecked()::add));
+            state.journal().commit();
         }
-        ledger.unchecked().removeSender(sender);
+        state.unchecked().removeSender(sender);
     }
 
     private boolean isUnchanged(Transfer seen) {

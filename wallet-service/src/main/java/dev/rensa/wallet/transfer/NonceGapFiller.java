@@ -31,7 +31,7 @@ final class NonceGapFiller {
     private static final long MAX_MINIMUMS = 10;
 
     /** Blocks that a transaction may wait before more is offered. */
-    private static final int PATIENCE_BLOCKS = 3;
+    private static final int MAX_WAIT_BLOCKS = 3;
 
     /** How soon the transactions are to be mined, as nodes name it. */
     private static final String URGENCY = "next";
@@ -65,17 +65,17 @@ final class NonceGapFiller {
     }
 
     /** Looks at an account, once a round. */
-    Blockage find(Lane lane, PublicKey sender, AccountView view) {
-        Set<Long> gaps = new HashSet<>(lane.gaps(view));
+    Blockage find(AccountQueue queue, PublicKey sender, AccountView view) {
+        Set<Long> gaps = new HashSet<>(queue.gaps(view));
         Set<Long> before = gapsBefore.getOrDefault(sender, Set.of());
         gapsBefore.put(sender, gaps);
         Set<Long> lasting = new HashSet<>(gaps);
         lasting.retainAll(before);
-        return new Blockage(lasting, !stalled(lane, view).isEmpty());
+        return new Blockage(lasting, !stalled(queue, view).isEmpty());
     }
 
-    private List<Transfer> stalled(Lane lane, AccountView view) {
-        return lane.underWay().stream()
+    private List<Transfer> stalled(AccountQueue queue, AccountView view) {
+        return queue.underWay().stream()
                 .filter(NonceGapFiller::onlyUsesNonce)
                 .filter(transfer -> isStalled(transfer, view))
                 .toList();
@@ -98,29 +98,29 @@ final class NonceGapFiller {
             offers.put(transfer.id(), new Offer(transaction.id(), view.height()));
             return false;
         }
-        return view.height() - offer.height() >= PATIENCE_BLOCKS;
+        return view.height() - offer.height() >= MAX_WAIT_BLOCKS;
     }
 
     private static boolean onlyUsesNonce(Transfer transfer) {
-        return transfer.kind().equals(Transfer.GAP_FILLER) || transfer.isBeingCancelled();
+        return transfer.isGapFiller() || transfer.isBeingCancelled();
     }
 
     /** Fills the gaps and raises the fees; returns what is to be delivered. */
-    List<Transfer> unblock(Ledger ledger, PublicKey sender, AccountView view, Blockage blockage, FeesView fees) {
-        Lane lane = ledger.lane(sender);
+    List<Transfer> unblock(WriterState state, PublicKey sender, AccountView view, Blockage blockage, FeesView fees) {
+        AccountQueue queue = state.open().queue(sender);
         List<Transfer> deliver = new ArrayList<>();
-        for (Transfer transfer : stalled(lane, view)) {
-            raise(ledger, lane, transfer, view, fees).ifPresent(deliver::add);
+        for (Transfer transfer : stalled(queue, view)) {
+            raise(state, queue, transfer, view, fees).ifPresent(deliver::add);
         }
-        ledger.commit();
-        deliver.addAll(fill(ledger, lane, sender, view, blockage.gaps(), fees));
+        state.journal().commit();
+        deliver.addAll(fill(state, queue, sender, view, blockage.gaps(), fees));
         return deliver;
     }
 
     private static Optional<Transfer> raise(
-            Ledger ledger, Lane lane, Transfer transfer, AccountView view, FeesView fees) {
+            WriterState state, AccountQueue queue, Transfer transfer, AccountView view, FeesView fees) {
         long asked = asked(fees);
-        long most = most(fees, view, lane.promisedToOthers(transfer, view.nextNonce()));
+        long most = most(fees, view, queue.promisedToOthers(transfer, view.nextNonce()));
         long least = TransferReplacements.leastFee(transfer);
         if (asked <= transfer.highestFee()) {
             return Optional.empty();
@@ -139,11 +139,12 @@ final class NonceGapFiller {
         Order nothing =
                 Order.selfPayment(transfer.sender(), fee, transfer.order().validUntil());
         try {
-            return Optional.of(ledger.resign(
-                    transfer,
-                    nothing,
-                    Transition.WALLET,
-                    "the fee was raised to " + fee + " because the transaction was not mined"));
+            return Optional.of(state.sequencer()
+                    .signReplacement(
+                            transfer,
+                            nothing,
+                            Transition.WALLET,
+                            "the fee was raised to " + fee + " because the transaction was not mined"));
         } catch (VaultLockedException e) {
             LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits until the vault is unlocked", transfer.id());
         } catch (VaultException e) {
@@ -153,37 +154,42 @@ final class NonceGapFiller {
     }
 
     private static List<Transfer> fill(
-            Ledger ledger, Lane lane, PublicKey sender, AccountView view, Set<Long> lasting, FeesView fees) {
+            WriterState state,
+            AccountQueue queue,
+            PublicKey sender,
+            AccountView view,
+            Set<Long> lasting,
+            FeesView fees) {
         List<Transition> fillers = new ArrayList<>();
-        Optional<Transfer> later =
-                Stream.concat(lane.underWay().stream(), lane.waiting().stream()).findFirst();
+        Optional<Transfer> later = Stream.concat(queue.underWay().stream(), queue.waiting().stream())
+                .findFirst();
         List<Long> gaps = later.isEmpty()
                 ? List.of()
-                : lane.gaps(view).stream().filter(lasting::contains).toList();
+                : queue.gaps(view).stream().filter(lasting::contains).toList();
         for (long gap : gaps) {
-            long most = most(fees, view, lane.promised(view.nextNonce()));
+            long most = most(fees, view, queue.promised(view.nextNonce()));
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(asked(fees), most)));
             LOG.log(System.Logger.Level.WARNING, "filling nonce gap {0} of {1} with a self-payment", gap, sender);
             fillers.add(new Transition(
-                    filler(ledger, later.orElseThrow(), gap, fee),
+                    filler(state.journal(), later.orElseThrow(), gap, fee),
                     Transition.WALLET,
                     "fills a nonce gap that blocks later transfers of this account",
                     null));
         }
-        return ledger.commitRequested(fillers);
+        return state.sequencer().commitRequested(fillers);
     }
 
     /** One mon from the sender to itself with a nonce that later transfers wait for. */
-    private static Transfer filler(Ledger ledger, Transfer later, long nonce, Amount fee) {
-        Account from = new Account(later.wallet(), later.account(), later.sender(), ledger.now(), null);
+    private static Transfer filler(TransferJournal journal, Transfer later, long nonce, Amount fee) {
+        Account from = new Account(later.wallet(), later.payer().account(), later.sender(), journal.now(), null);
         Order order = Order.selfPayment(later.sender(), fee, 0);
         Transfer transfer = Transfer.requested(
-                ledger.nextId(),
-                new TransferRequest(ledger.network(), from, order, null, "", Transition.WALLET),
+                journal.nextId(),
+                new TransferRequest(journal.network(), from, order, null, "", Transition.WALLET),
                 Transfer.GAP_FILLER,
-                ledger.now());
-        ledger.add(transfer);
-        ledger.lane(later.sender()).free(nonce);
+                journal.now());
+        journal.open().add(transfer);
+        journal.open().queue(later.sender()).free(nonce);
         return transfer;
     }
 

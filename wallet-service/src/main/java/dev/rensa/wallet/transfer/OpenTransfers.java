@@ -11,79 +11,87 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Open transfers by id, by each of their transactions, and in their senders' lanes. Owned by the writer thread. */
+/** Open transfers by id, by each of their transactions, and in their senders' queues. Owned by the writer thread. */
 final class OpenTransfers {
 
-    private final Map<PublicKey, Lane> lanes = new HashMap<>();
+    private final Map<PublicKey, AccountQueue> queues = new HashMap<>();
     private final Map<TransferId, Transfer> byId = new LinkedHashMap<>();
     private final Map<TransactionId, TransferId> byTransaction = new HashMap<>();
 
-    /** Takes a transfer in, if it is open. */
+    /** Adds a transfer if it is open. */
     void add(Transfer transfer) {
         if (!transfer.state().isOpen()) {
             return;
         }
-        lane(transfer.sender()).add(transfer);
+        queue(transfer.sender()).add(transfer);
         byId.put(transfer.id(), transfer);
         transfer.transactions().forEach(transaction -> byTransaction.put(transaction.id(), transfer.id()));
     }
 
     void remove(Transfer transfer) {
-        lane(transfer.sender()).remove(transfer);
+        queue(transfer.sender()).remove(transfer);
         byId.remove(transfer.id());
         transfer.transactions().forEach(transaction -> byTransaction.remove(transaction.id()));
     }
 
-    /** A sender's lane, made when there is none. */
-    Lane lane(PublicKey sender) {
-        return lanes.computeIfAbsent(sender, key -> new Lane());
+    /** A sender's queue, created when there is none. */
+    AccountQueue queue(PublicKey sender) {
+        return queues.computeIfAbsent(sender, key -> new AccountQueue());
     }
 
-    /** The senders of all lanes. */
+    /** The senders of all queues. */
     List<PublicKey> senders() {
-        return List.copyOf(lanes.keySet());
+        return List.copyOf(queues.keySet());
     }
 
-    /** Senders that have transfers which are not final yet, or whose lanes are in doubt. */
+    /** Senders that have transfers which are not final yet, or a nonce mismatch. */
     List<PublicKey> busySenders() {
-        return lanes.entrySet().stream()
-                .filter(lane ->
-                        !lane.getValue().isEmpty() || lane.getValue().doubt().isPresent())
+        return queues.entrySet().stream()
+                .filter(queue -> !queue.getValue().isEmpty()
+                        || queue.getValue().mismatch().isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Senders whose lanes are in doubt. */
-    List<PublicKey> doubtedSenders() {
-        return lanes.entrySet().stream()
-                .filter(lane -> lane.getValue().doubt().isPresent())
+    /** Senders with a nonce mismatch. */
+    List<PublicKey> mismatchedSenders() {
+        return queues.entrySet().stream()
+                .filter(queue -> queue.getValue().mismatch().isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     int heldCount() {
-        return lanes.values().stream().mapToInt(Lane::heldCount).sum();
+        return queues.values().stream().mapToInt(AccountQueue::heldCount).sum();
     }
 
-    /** Forgets lanes that are empty and that nobody has paid from since; returns their senders. */
-    List<PublicKey> forgetIdle(long sinceMillis) {
-        List<PublicKey> idle = lanes.entrySet().stream()
-                .filter(lane -> lane.getValue().isEmpty() && lane.getValue().isIdleSince(sinceMillis))
+    /** Removes queues that are empty and that nobody has paid from since; returns their senders. */
+    List<PublicKey> removeIdle(long sinceMillis) {
+        List<PublicKey> idle = queues.entrySet().stream()
+                .filter(queue -> queue.getValue().isEmpty() && queue.getValue().isIdleSince(sinceMillis))
                 .map(Map.Entry::getKey)
                 .toList();
-        lanes.keySet().removeAll(idle);
+        queues.keySet().removeAll(idle);
         return idle;
     }
 
     /** Clears the cached account states. */
-    void forgetLanes() {
-        lanes.clear();
-        byId.values().forEach(transfer -> lane(transfer.sender()).add(transfer));
+    void resetQueues() {
+        queues.clear();
+        byId.values().forEach(transfer -> queue(transfer.sender()).add(transfer));
     }
 
     @Nullable
     Transfer current(TransferId id) {
         return byId.get(id);
+    }
+
+    /** Those of these transfers that still wait for a nonce. */
+    List<Transfer> requested(List<TransferId> ids) {
+        return ids.stream()
+                .map(byId::get)
+                .filter(transfer -> transfer != null && transfer.state() == TransferState.REQUESTED)
+                .toList();
     }
 
     Optional<Transfer> find(TransactionId transaction) {

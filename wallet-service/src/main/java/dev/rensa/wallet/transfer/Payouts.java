@@ -37,7 +37,7 @@ public final class Payouts {
     }
 
     private CompletionStage<Accepted> ask(PayoutRequest request, AccountView view) {
-        return writer.with(request.network(), ledger -> accept(ledger, request, view));
+        return writer.submit(request.network(), state -> accept(state, request, view));
     }
 
     /** Whether a payout with this key was accepted before. It is then replayed without further checks. */
@@ -52,7 +52,7 @@ public final class Payouts {
      */
     public record Accepted(Payout payout, boolean replayed) {}
 
-    private Accepted accept(Ledger ledger, PayoutRequest request, AccountView view) {
+    private Accepted accept(WriterState state, PayoutRequest request, AccountView view) {
         Optional<Payout> earlier =
                 store.findByIdempotencyKey(request.network(), request.from().wallet(), request.idempotencyKey());
         if (earlier.isPresent()) {
@@ -72,19 +72,19 @@ public final class Payouts {
             }
             return new Accepted(earlier.get(), true);
         }
-        ledger.claim(List.of(request.from().key()));
-        List<Transfer> requested = ledger.admission().request(request, view);
+        state.loader().claim(List.of(request.from().key()));
+        List<Transfer> requested = state.admission().request(request, view);
         Payout payout = new Payout(
-                ledger.nextId(),
+                state.journal().nextId(),
                 request.network(),
                 request.from().wallet(),
                 request.idempotencyKey(),
                 request.requestHash(),
-                ledger.now(),
+                state.journal().now(),
                 requested.size(),
                 Funds.cost(request.orders()),
                 false);
-        ledger.commitPayout(store, payout, transitions(requested, payout, request.actor()));
+        state.journal().commitPayout(store, payout, transitions(requested, payout, request.actor()));
         followUps.later(request.network(), requested);
         return new Accepted(payout, false);
     }

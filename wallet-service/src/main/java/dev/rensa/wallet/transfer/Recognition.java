@@ -26,14 +26,16 @@ final class Recognition {
 
     private static final System.Logger LOG = System.getLogger(Recognition.class.getName());
 
+    private final TransferJournal journal;
     private final BlockHash network;
     private final ReconciliationStore store;
     private final Signer signer;
     private Set<PublicKey> senders = Set.of();
     private @Nullable DivergenceNotice last;
 
-    Recognition(BlockHash network, ReconciliationStore store, Signer signer) {
-        this.network = network;
+    Recognition(TransferJournal journal, ReconciliationStore store, Signer signer) {
+        this.journal = journal;
+        this.network = journal.network();
         this.store = store;
         this.signer = signer;
         refresh();
@@ -53,15 +55,15 @@ final class Recognition {
         return last;
     }
 
-    /** Applies a node's view of an account to its lane. */
-    void learn(Lane lane, PublicKey sender, AccountView view) {
-        if (!lane.isKnown()) {
-            lane.begin(store.nonceAfterFinal(network, sender), view);
+    /** Applies a node's view of an account to its queue. */
+    void learn(AccountQueue queue, PublicKey sender, AccountView view) {
+        if (!queue.isKnown()) {
+            queue.begin(store.nonceAfterFinal(network, sender), view);
         }
-        lane.learn(view);
+        queue.learn(view);
     }
 
-    /** Whether a view has transactions that are not stored. This serves for a lane that another replica holds. */
+    /** Whether a view has transactions that are not stored. This serves for an account that another replica holds. */
     boolean isBehind(PublicKey sender, AccountView view) {
         // Open transfers are read first, so that none is missed while it becomes final.
         long stored = Math.max(store.nonceAfterOpen(network, sender), store.nonceAfterFinal(network, sender));
@@ -137,7 +139,7 @@ final class Recognition {
     /** Fresh randomness cannot be repeated. For such a transfer the nonce or the expiry is the only evidence. */
     private static boolean paysUnmarked(Transaction transaction, Transfer transfer) {
         Long nonce = transfer.nonce();
-        return transfer.mark() == null
+        return transfer.request().mark() == null
                 && (nonce == null
                         ? transaction.validUntil() == transfer.order().validUntil()
                         : transaction.nonce() == nonce);
@@ -148,19 +150,20 @@ final class Recognition {
      *
      * @return the transfers that no unknown transaction pays
      */
-    List<Transfer> adopt(Ledger ledger, List<Transfer> transfers) {
+    List<Transfer> adopt(List<Transfer> transfers) {
         Matches matches = search(transfers);
         for (Transfer transfer : transfers) {
             Transaction found = matches.found().get(transfer.id());
             if (found != null) {
-                adopt(ledger, transfer, found);
+                adopt(transfer, found);
             }
         }
         return transfers.stream().filter(each -> !matches.mayBePaid(each)).toList();
     }
 
-    private static void adopt(Ledger ledger, Transfer transfer, Transaction found) {
-        Optional<Transfer> rival = ledger.lane(transfer.sender())
+    private void adopt(Transfer transfer, Transaction found) {
+        Optional<Transfer> rival = journal.open()
+                .queue(transfer.sender())
                 .holderOf(found.nonce())
                 .filter(holder -> !holder.id().equals(transfer.id()));
         if (rival.isEmpty()) {
@@ -169,12 +172,12 @@ final class Recognition {
                     "transfer {0} is not paid again: it was signed as transaction {1}, which the database did not know",
                     transfer.id(),
                     found.id());
-            ledger.adopt(transfer, found);
+            journal.adopt(transfer, found);
         } else if (transfer.state() != TransferState.REQUESTED) {
             // It gives up its own nonce, because the rival may be waiting for that one.
-            ledger.step(
+            journal.step(
                     transfer,
-                    transfer.released(ledger.now()),
+                    transfer.released(journal.now()),
                     "its transaction " + found.id() + " has the nonce of transfer "
                             + rival.get().id());
         }

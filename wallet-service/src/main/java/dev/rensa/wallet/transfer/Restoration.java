@@ -44,16 +44,16 @@ public final class Restoration {
      */
     public <T> T replace(Replacement<T> work) throws IOException {
         return tracker.between(() -> writer.exclusively(() -> work.replace(() -> {
-            writer.heartbeat().beat();
-            tracker.heartbeat().beat();
+            writer.progress().report();
+            tracker.progress().report();
         })));
     }
 
     /** Senders of held transfers. */
     public CompletionStage<List<PublicKey>> senders(BlockHash network) {
-        return writer.with(
+        return writer.submit(
                 network,
-                ledger -> ledger.open().stream()
+                state -> state.open().all().stream()
                         .filter(Transfer::isHeld)
                         .map(Transfer::sender)
                         .distinct()
@@ -77,36 +77,37 @@ public final class Restoration {
      * @param views the accounts of {@link #senders} as a node sees them
      */
     public CompletionStage<Released> release(BlockHash network, Map<PublicKey, AccountView> views, String actor) {
-        return writer.with(network, ledger -> {
+        return writer.submit(network, state -> {
             List<Transfer> held =
-                    ledger.open().stream().filter(Transfer::isHeld).toList();
+                    state.open().all().stream().filter(Transfer::isHeld).toList();
             Set<PublicKey> quiet = new HashSet<>();
             views.forEach((sender, view) -> {
-                if (ledger.holds(sender) && isExplained(ledger, sender, view)) {
+                if (state.leases().holds(sender) && isExplained(state, sender, view)) {
                     quiet.add(sender);
                 }
             });
             List<Transfer> checked =
                     held.stream().filter(each -> quiet.contains(each.sender())).toList();
-            ledger.recognition().refresh();
+            state.recognition().refresh();
             List<Transfer> released = new ArrayList<>();
-            for (Transfer transfer : ledger.recognition().adopt(ledger, checked)) {
-                released.add(ledger.step(
-                        transfer,
-                        transfer.released(ledger.now()),
-                        actor,
-                        "released: the original wallet is stopped and did not pay it"));
+            for (Transfer transfer : state.recognition().adopt(checked)) {
+                released.add(state.journal()
+                        .step(
+                                transfer,
+                                transfer.released(state.journal().now()),
+                                actor,
+                                "released: the original wallet is stopped and did not pay it"));
             }
-            ledger.commit();
+            state.journal().commit();
             followUps.later(network, released);
             return new Released(released.size(), (int)
-                    ledger.open().stream().filter(Transfer::isHeld).count());
+                    state.open().all().stream().filter(Transfer::isHeld).count());
         });
     }
 
-    private static boolean isExplained(Ledger ledger, PublicKey sender, AccountView view) {
-        Lane lane = ledger.lane(sender);
-        ledger.recognition().learn(lane, sender, view);
-        return ledger.recognition().covers(view) && !lane.hasForeignPending(view);
+    private static boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
+        AccountQueue queue = state.open().queue(sender);
+        state.recognition().learn(queue, sender, view);
+        return state.recognition().covers(view) && !queue.hasForeignPending(view);
     }
 }

@@ -33,8 +33,10 @@ public final class Signer {
 
     private Transaction sign(Transfer transfer, TransferBody body) {
         Hash mark = Objects.requireNonNullElseGet(
-                transfer.mark(), () -> Marks.of(transfer.wallet(), transfer.idempotencyKey(), transfer.id()));
-        try (PrivateKey key = wallets.signingKey(transfer.wallet(), transfer.account(), transfer.sender())) {
+                transfer.request().mark(),
+                () -> Marks.of(transfer.wallet(), transfer.request().idempotencyKey(), transfer.id()));
+        try (PrivateKey key =
+                wallets.signingKey(transfer.wallet(), transfer.payer().account(), transfer.sender())) {
             return body.sign(key, transfer.network(), mark.toBytes());
         }
     }

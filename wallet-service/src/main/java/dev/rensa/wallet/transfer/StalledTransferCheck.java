@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Handles transfers that make no progress. It resumes interrupted work, resubmits lost transactions, fills nonce gaps,
@@ -28,9 +27,9 @@ final class StalledTransferCheck {
     private static final int MAX_UNANSWERED = 3;
 
     private final TransferWriter writer;
-    private final Consumer<List<Transfer>> broadcaster;
+    private final Outbox outbox;
     private final int confirmations;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
     private final FailureLog failures = new FailureLog(StalledTransferCheck.class);
 
     /**
@@ -40,37 +39,41 @@ final class StalledTransferCheck {
 
     private final NonceGapFiller gapFiller = new NonceGapFiller();
 
-    StalledTransferCheck(
-            TransferWriter writer, Consumer<List<Transfer>> broadcaster, int confirmations, Heartbeat heartbeat) {
+    StalledTransferCheck(TransferWriter writer, Outbox outbox, int confirmations, ProgressMonitor monitor) {
         this.writer = writer;
-        this.broadcaster = broadcaster;
+        this.outbox = outbox;
         this.confirmations = confirmations;
-        this.heartbeat = heartbeat;
+        this.monitor = monitor;
     }
 
     /**
-     * Checks every lane with open transfers. A lane that fails is retried in the next round and does not affect the
-     * others.
+     * Checks every account with open transfers. An account that fails is retried in the next round and does not affect
+     * the others.
      */
-    void lookAfterAll(Network network, ChainReader chain, ChainFollower follower) {
-        List<PublicKey> senders = WriterReplies.await(writer.with(network.hash(), Ledger::busySenders));
-        lookAfter(network, chain, follower, senders);
-        Set<TransferId> open = WriterReplies.await(writer.with(network.hash(), Ledger::openIds));
+    void checkAll(Network network, ChainReader chain, ChainFollower follower) {
+        List<PublicKey> senders =
+                writer.call(network.hash(), state -> state.open().busySenders());
+        checkEach(network, chain, follower, senders);
+        Set<TransferId> open = writer.call(network.hash(), state -> state.open().ids());
         displacedAt.keySet().retainAll(open);
         gapFiller.retain(senders, open);
     }
 
-    /** Checks only the lanes that are in doubt, whose transfers should not wait for the next check of all. */
-    void lookAfterDoubted(Network network, ChainReader chain, ChainFollower follower) {
-        lookAfter(network, chain, follower, WriterReplies.await(writer.with(network.hash(), Ledger::doubtedSenders)));
+    /** Checks only the accounts with a nonce mismatch, whose transfers should not wait for the next check of all. */
+    void checkMismatched(Network network, ChainReader chain, ChainFollower follower) {
+        checkEach(
+                network,
+                chain,
+                follower,
+                writer.call(network.hash(), state -> state.open().mismatchedSenders()));
     }
 
-    private void lookAfter(Network network, ChainReader chain, ChainFollower follower, List<PublicKey> senders) {
+    private void checkEach(Network network, ChainReader chain, ChainFollower follower, List<PublicKey> senders) {
         int unanswered = 0;
         for (PublicKey sender : senders) {
-            heartbeat.beat();
+            monitor.report();
             try {
-                lookAfter(network, chain, follower, sender);
+                check(network, chain, follower, sender);
                 unanswered = 0;
             } catch (UnknownHistoryException e) {
                 // A node that joined from a snapshot cannot tell whether they were paid.
@@ -86,11 +89,10 @@ final class StalledTransferCheck {
         }
     }
 
-    private void lookAfter(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
+    private void check(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
         AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
         List<Transfer> displaced = new ArrayList<>();
-        broadcaster.accept(WriterReplies.await(
-                writer.with(network.hash(), ledger -> lane(ledger, sender, view, follower, displaced))));
+        outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
         if (follower.missingBlocks() == 0 && view.height() >= follower.height() && isChecked(network, sender)) {
             unblock(network, chain, sender, view);
@@ -100,82 +102,81 @@ final class StalledTransferCheck {
 
     private boolean isChecked(Network network, PublicKey sender) {
         return !writer.isShared()
-                || WriterReplies.await(writer.with(
-                        network.hash(), ledger -> !ledger.unchecked().hasSender(sender)));
+                || writer.call(network.hash(), state -> !state.unchecked().hasSender(sender));
     }
 
     /** Nodes are asked for their fees only where something is to be paid. */
     private void unblock(Network network, ChainReader chain, PublicKey sender, AccountView view) {
-        NonceGapFiller.Blockage blockage = WriterReplies.await(
-                writer.with(network.hash(), ledger -> gapFiller.find(ledger.lane(sender), sender, view)));
+        NonceGapFiller.Blockage blockage =
+                writer.call(network.hash(), state -> gapFiller.find(state.open().queue(sender), sender, view));
         if (!blockage.isNone()) {
             FeesView fees = chain.fees();
-            broadcaster.accept(WriterReplies.await(
-                    writer.with(network.hash(), ledger -> gapFiller.unblock(ledger, sender, view, blockage, fees))));
+            outbox.add(writer.call(network.hash(), state -> gapFiller.unblock(state, sender, view, blockage, fees)));
         }
     }
 
     /** Checks again before ending a transfer, because a mined payment must never be reported as replaced. */
     private void conclude(Network network, ChainReader chain, Transfer displaced) {
         Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
-        WriterReplies.await(writer.with(network.hash(), ledger -> {
-            Transfer current = ledger.current(displaced.id());
+        writer.run(network.hash(), state -> {
+            Transfer current = state.open().current(displaced.id());
             // A transfer that changed meanwhile has an unchecked transaction. The next round checks it.
             if (current != null && current.version() == displaced.version()) {
-                conclude(ledger, current, place);
-                ledger.commit();
+                conclude(state, current, place);
+                state.journal().commit();
                 displacedAt.remove(displaced.id());
             }
-            return true;
-        }));
+        });
     }
 
-    private static void conclude(Ledger ledger, Transfer transfer, Optional<MinedPosition> place) {
-        if (!isUnpaid(ledger, transfer)) {
+    private static void conclude(WriterState state, Transfer transfer, Optional<MinedPosition> place) {
+        if (!isUnpaid(state, transfer)) {
             return;
         }
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
-            BlockEntry.mined(ledger, transfer, place.get().transaction(), found.height(), found.hash());
+            BlockApplier.mined(state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
         } else if (transfer.isBeingCancelled()) {
-            ledger.end(
-                    transfer,
-                    TransferState.REPLACED,
-                    TransferReplacements.CANCELLED,
-                    "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
+            state.journal()
+                    .end(
+                            transfer,
+                            TransferState.REPLACED,
+                            TransferReplacements.CANCELLED,
+                            "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
         } else {
-            ledger.end(
-                    transfer,
-                    TransferState.REPLACED,
-                    "nonce-used",
-                    "a transaction that this wallet did not create used nonce " + transfer.nonce()
-                            + ", so somebody else holds the same key: request this transfer again");
+            state.journal()
+                    .end(
+                            transfer,
+                            TransferState.REPLACED,
+                            "nonce-used",
+                            "a transaction that this wallet did not create used nonce " + transfer.nonce()
+                                    + ", so somebody else holds the same key: request this transfer again");
         }
     }
 
     /** On the writer thread. */
-    private List<Transfer> lane(
-            Ledger ledger, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
-        Lane lane = ledger.lane(sender);
-        if (!ledger.holds(sender)) {
+    private List<Transfer> checkQueue(
+            WriterState state, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
+        AccountQueue queue = state.open().queue(sender);
+        if (!state.leases().holds(sender)) {
             return List.of();
         }
-        Recognition recognition = ledger.recognition();
-        recognition.learn(lane, sender, view);
-        if (view.height() >= follower.height() && !ledger.unchecked().hasSender(sender)) {
-            lane.doubt().ifPresent(doubt -> doubt.check(ledger, sender, view));
+        Recognition recognition = state.recognition();
+        recognition.learn(queue, sender, view);
+        if (view.height() >= follower.height() && !state.unchecked().hasSender(sender)) {
+            queue.mismatch().ifPresent(mismatch -> mismatch.check(state, sender, view));
         }
-        List<Transfer> deliver = new ArrayList<>(ledger.sign(recognition.adopt(ledger, lane.reserved())));
+        List<Transfer> deliver = new ArrayList<>(state.sequencer().sign(recognition.adopt(queue.reserved())));
         List<Transfer> held = recognition.adopt(
-                ledger, lane.waiting().stream().filter(Transfer::isHeld).toList());
-        deliver.addAll(ledger.advance(lane.waiting()));
+                queue.waiting().stream().filter(Transfer::isHeld).toList());
+        deliver.addAll(state.sequencer().advance(queue.waiting()));
         // Chain state is used only after the wallet has processed the block that it refers to.
-        if (lane.isCertain() && follower.hasFollowed(view.height(), view.block())) {
-            lane.underWay().forEach(transfer -> endDead(ledger, transfer, view, displaced));
-            held.forEach(transfer -> endUnpaid(ledger, transfer, view));
-            ledger.commit();
+        if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
+            queue.underWay().forEach(transfer -> endIfUnminable(state, transfer, view, displaced));
+            held.forEach(transfer -> endUnpaid(state, transfer, view));
+            state.journal().commit();
         }
-        for (Transfer transfer : lane.underWay()) {
+        for (Transfer transfer : queue.underWay()) {
             Long nonce = transfer.nonce();
             if (nonce != null
                     && nonce >= view.nextNonce()
@@ -197,14 +198,14 @@ final class StalledTransferCheck {
     private static boolean isReplacement(Transfer transfer) {
         Transaction transaction = transfer.transaction();
         return transaction != null
-                && !transfer.former().isEmpty()
-                && transfer.former().stream()
+                && !transfer.signing().former().isEmpty()
+                && transfer.signing().former().stream()
                         .allMatch(
                                 former -> former.fee().mon() < transaction.fee().mon());
     }
 
     /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
-    private void endDead(Ledger ledger, Transfer transfer, AccountView view, List<Transfer> displaced) {
+    private void endIfUnminable(WriterState state, Transfer transfer, AccountView view, List<Transfer> displaced) {
         Long nonce = transfer.nonce();
         long validUntil = transfer.validUntil();
         if (nonce == null) {
@@ -212,45 +213,48 @@ final class StalledTransferCheck {
         }
         if (nonce >= view.nextNonce()) {
             displacedAt.remove(transfer.id());
-            if (isExpired(ledger, transfer, view)) {
-                ledger.end(
-                        transfer,
-                        TransferState.EXPIRED,
-                        "expired",
-                        "it was valid up to height " + validUntil + "; the chain is at height " + view.height());
+            if (isExpired(state, transfer, view)) {
+                state.journal()
+                        .end(
+                                transfer,
+                                TransferState.EXPIRED,
+                                "expired",
+                                "it was valid up to height " + validUntil + "; the chain is at height "
+                                        + view.height());
             }
             return;
         }
         long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
-        if (view.height() - since + 1 >= confirmations && ledger.recognition().covers(since)) {
+        if (view.height() - since + 1 >= confirmations && state.recognition().covers(since)) {
             displaced.add(transfer);
         }
     }
 
     /** Held, and the chain passed the last height at which anybody could have paid it. */
-    private void endUnpaid(Ledger ledger, Transfer held, AccountView view) {
+    private void endUnpaid(WriterState state, Transfer held, AccountView view) {
         long validUntil = held.order().validUntil();
-        if (isExpired(ledger, held, view)) {
-            ledger.end(
-                    held,
-                    TransferState.EXPIRED,
-                    "expired",
-                    "it was restored from a backup, was valid up to height " + validUntil
-                            + ", and no block up to height " + view.height() + " pays it");
+        if (isExpired(state, held, view)) {
+            state.journal()
+                    .end(
+                            held,
+                            TransferState.EXPIRED,
+                            "expired",
+                            "it was restored from a backup, was valid up to height " + validUntil
+                                    + ", and no block up to height " + view.height() + " pays it");
         }
     }
 
-    private boolean isExpired(Ledger ledger, Transfer transfer, AccountView view) {
+    private boolean isExpired(WriterState state, Transfer transfer, AccountView view) {
         long validUntil = transfer.validUntil();
         return validUntil != 0
                 && view.height() - confirmations >= validUntil
-                && ledger.recognition().covers(validUntil)
-                && isUnpaid(ledger, transfer);
+                && state.recognition().covers(validUntil)
+                && isUnpaid(state, transfer);
     }
 
     /** A transfer ends unpaid only if no unknown transaction was signed for it. Otherwise it gets that transaction. */
-    private static boolean isUnpaid(Ledger ledger, Transfer transfer) {
-        ledger.recognition().refresh();
-        return !ledger.recognition().adopt(ledger, List.of(transfer)).isEmpty();
+    private static boolean isUnpaid(WriterState state, Transfer transfer) {
+        state.recognition().refresh();
+        return !state.recognition().adopt(List.of(transfer)).isEmpty();
     }
 }

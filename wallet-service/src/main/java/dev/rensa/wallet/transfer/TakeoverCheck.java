@@ -16,25 +16,25 @@ import java.util.Optional;
 final class TakeoverCheck {
 
     /** Maximum number of transfers per round, which limits its duration. */
-    private static final int MAX_A_ROUND = 500;
+    private static final int MAX_PER_ROUND = 500;
 
     private final TransferWriter writer;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
 
-    TakeoverCheck(TransferWriter writer, Heartbeat heartbeat) {
+    TakeoverCheck(TransferWriter writer, ProgressMonitor monitor) {
         this.writer = writer;
-        this.heartbeat = heartbeat;
+        this.monitor = monitor;
     }
 
     /**
-     * Looks each one up on the chain. One that is in a block which is not followed stays in doubt: the node is about to leave
-     * that block, or the next round follows it.
+     * Looks each one up on the chain. One that is in a block which is not followed stays unchecked: the node is about
+     * to leave that block, or the next round follows it.
      */
     void compare(Network network, ChainReader chain, ChainFollower follower) {
-        List<Transfer> adopted = WriterReplies.await(
-                writer.with(network.hash(), ledger -> ledger.unchecked().unconfirmed()));
-        for (Transfer transfer : adopted.subList(0, Math.min(adopted.size(), MAX_A_ROUND))) {
-            heartbeat.beat();
+        List<Transfer> adopted =
+                writer.call(network.hash(), state -> state.unchecked().unconfirmed());
+        for (Transfer transfer : adopted.subList(0, Math.min(adopted.size(), MAX_PER_ROUND))) {
+            monitor.report();
             Optional<MinedPosition> place = place(transfer, chain);
             if (place.isPresent()
                     && !follower.stands(
@@ -42,12 +42,11 @@ final class TakeoverCheck {
                             place.get().position().hash())) {
                 continue;
             }
-            WriterReplies.await(writer.with(network.hash(), ledger -> {
-                enter(ledger, transfer, place, follower);
-                ledger.unchecked().remove(transfer);
-                ledger.commit();
-                return true;
-            }));
+            writer.run(network.hash(), state -> {
+                enter(state.journal(), transfer, place, follower);
+                state.unchecked().remove(transfer);
+                state.journal().commit();
+            });
         }
     }
 
@@ -69,21 +68,23 @@ final class TakeoverCheck {
         }
     }
 
-    private static void enter(Ledger ledger, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
-        Transfer current = ledger.current(seen.id());
+    private static void enter(
+            TransferJournal journal, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
+        Transfer current = journal.open().current(seen.id());
         if (current == null || current.version() != seen.version()) {
             return;
         }
         boolean stays = place.isPresent() && place.get().position().hash().equals(current.block());
         if (current.state() == TransferState.MINED && !stays) {
-            current = BlockEntry.sendBack(ledger, current);
+            current = BlockApplier.undoMining(journal, current);
         }
         if (current.state().isUnderWay() && place.isPresent()) {
             Node.BlockPosition position = place.get().position();
-            current = BlockEntry.mined(ledger, current, place.get().transaction(), position.height(), position.hash());
+            current =
+                    BlockApplier.mined(journal, current, place.get().transaction(), position.height(), position.hash());
         }
         if (current.state() == TransferState.MINED) {
-            BlockEntry.settle(ledger, current, follower.height(), follower.confirmations());
+            BlockApplier.settle(journal, current, follower.height(), follower.confirmations());
         }
     }
 }

@@ -11,11 +11,9 @@ import dev.rensa.wallet.received.ReceivedStore;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps open transfers in step with the chain, round by round. Not thread-safe. */
@@ -30,8 +28,8 @@ public final class Tracker {
     private final TransferWriter writer;
     private final Clock clock;
     private final Settings settings;
-    private final Consumer<List<Transfer>> broadcaster;
-    private final Heartbeat heartbeat;
+    private final Outbox outbox;
+    private final ProgressMonitor monitor;
 
     private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
 
@@ -41,16 +39,12 @@ public final class Tracker {
     private volatile @Nullable ChainFollower follower;
     private @Nullable StalledTransferCheck stalledCheck;
     private @Nullable HistorySearch history;
-    private long caredAtMillis;
+    private long checkedAtMillis;
     private volatile long height = -1;
     private volatile Reconciliation reconciliation = Reconciliation.NONE;
 
-    /**
-     * Makes a tracker; {@link #round()} drives it.
-     *
-     * @param broadcaster takes signed transfers to the nodes; must not block
-     */
-    public Tracker(
+    /** Creates a tracker; {@link #round()} drives it. */
+    Tracker(
             Nodes nodes,
             TransferStore store,
             ReconciliationStore reconciliationStore,
@@ -58,7 +52,7 @@ public final class Tracker {
             TransferWriter writer,
             Clock clock,
             Settings settings,
-            Consumer<List<Transfer>> broadcaster) {
+            Outbox outbox) {
         this.nodes = nodes;
         this.store = store;
         this.reconciliationStore = reconciliationStore;
@@ -66,8 +60,8 @@ public final class Tracker {
         this.writer = writer;
         this.clock = clock;
         this.settings = settings;
-        this.broadcaster = broadcaster;
-        this.heartbeat = new Heartbeat(clock);
+        this.outbox = outbox;
+        this.monitor = new ProgressMonitor(clock);
     }
 
     /**
@@ -75,19 +69,19 @@ public final class Tracker {
      *
      * @param confirmations blocks from the one that holds a transfer to the tip, both included, that make it final
      * @param resubmitInterval time between checks of stalled transfers
-     * @param lease how long a process may be silent before another one that shares its database takes its lanes
+     * @param lease how long a process may be silent before another one that shares its database takes its accounts
      */
     public record Settings(int confirmations, Duration resubmitInterval, Duration lease) {}
 
     /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
     public void round() {
-        heartbeat.beat();
+        monitor.report();
         rounds.lock();
         try {
             look();
         } finally {
             rounds.unlock();
-            heartbeat.beat();
+            monitor.report();
         }
     }
 
@@ -109,9 +103,9 @@ public final class Tracker {
         }
     }
 
-    /** Beats with every round, and with every block and sender within one. */
-    public Heartbeat heartbeat() {
-        return heartbeat;
+    /** Gets a report with every round, and with every block and sender within one. */
+    public ProgressMonitor progress() {
+        return monitor;
     }
 
     private void look() {
@@ -140,28 +134,28 @@ public final class Tracker {
         boolean onChain = current.follow(chain, allNodesAnswer);
         height = current.height();
         if (onChain) {
-            lookAfterTransfers(network, chain, current);
+            checkTransfers(network, chain, current);
         }
         long missing = current.missingBlocks();
-        reconciliation = WriterReplies.await(writer.with(network.hash(), ledger -> {
-            ledger.recognition().refresh();
+        reconciliation = writer.call(network.hash(), state -> {
+            state.recognition().refresh();
             return new Reconciliation(
-                    ledger.heldCount(), missing, ledger.recognition().lastDivergence());
-        }));
+                    state.open().heldCount(), missing, state.recognition().lastDivergence());
+        });
         if (onChain) {
             searchHistory(network, chain, current);
         }
     }
 
-    private void lookAfterTransfers(Network network, ChainReader chain, ChainFollower current) {
-        new LostTransferCheck(store, writer, heartbeat).compare(chain, current);
-        new TakeoverCheck(writer, heartbeat).compare(network, chain, current);
+    private void checkTransfers(Network network, ChainReader chain, ChainFollower current) {
+        new LostTransferCheck(store, writer, monitor).compare(chain, current);
+        new TakeoverCheck(writer, monitor).compare(network, chain, current);
         long now = clock.millis();
-        if (now - caredAtMillis >= settings.resubmitInterval().toMillis()) {
-            caredAtMillis = now;
-            stalledCheckOf(network).lookAfterAll(network, chain, current);
+        if (now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
+            checkedAtMillis = now;
+            stalledCheckOf(network).checkAll(network, chain, current);
         } else {
-            stalledCheckOf(network).lookAfterDoubted(network, chain, current);
+            stalledCheckOf(network).checkMismatched(network, chain, current);
         }
     }
 
@@ -185,13 +179,10 @@ public final class Tracker {
                     received,
                     writer,
                     network.confirmations(settings.confirmations()),
-                    heartbeat);
-            // Following resumes from the stored blocks, which may differ from those that the lanes in memory were
+                    monitor);
+            // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
-            WriterReplies.await(writer.with(network.hash(), ledger -> {
-                ledger.doubtAll();
-                return true;
-            }));
+            writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             follower = current;
             stalledCheck = null;
             history = null;
@@ -204,11 +195,11 @@ public final class Tracker {
         HistorySearch older = history;
         if (older == null) {
             older = new HistorySearch(
-                    network, store, received, writer, network.confirmations(settings.confirmations()), heartbeat);
+                    network, store, received, writer, network.confirmations(settings.confirmations()), monitor);
             history = older;
         }
         try {
-            older.goOn(chain, current);
+            older.resume(chain, current);
         } catch (NodeUnavailableException e) {
             LOG.log(System.Logger.Level.DEBUG, "the search in older blocks waits for a node: {0}", e.getMessage());
         } catch (UnknownHistoryException e) {
@@ -221,8 +212,8 @@ public final class Tracker {
     private StalledTransferCheck stalledCheckOf(Network network) {
         StalledTransferCheck current = stalledCheck;
         if (current == null) {
-            current = new StalledTransferCheck(
-                    writer, broadcaster, network.confirmations(settings.confirmations()), heartbeat);
+            current =
+                    new StalledTransferCheck(writer, outbox, network.confirmations(settings.confirmations()), monitor);
             stalledCheck = current;
         }
         return current;

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
@@ -16,11 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Submits signed transfers to several nodes and reports their responses. {@link StalledTransferCheck} resubmits dropped
  * ones, which is harmless.
  */
-public final class TransactionBroadcaster implements AutoCloseable {
-
-    /** Size of the queue. {@link StalledTransferCheck} submits transfers that do not fit. */
-    private static final int MAX_QUEUE = 50_000;
+final class TransactionBroadcaster implements AutoCloseable {
 
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
@@ -46,7 +41,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     private static final String NODES_FAILED = "nodes-failed";
 
     /** Rejections that are permanent. */
-    private static final Set<String> FOR_EVER = EnumSet.of(
+    private static final Set<String> PERMANENT = EnumSet.of(
                     RejectionReason.MALFORMED,
                     RejectionReason.TRAILING_BYTES,
                     RejectionReason.UNKNOWN_VERSION,
@@ -62,39 +57,22 @@ public final class TransactionBroadcaster implements AutoCloseable {
             .map(RejectionReason::code)
             .collect(Collectors.toUnmodifiableSet());
 
-    private static final System.Logger LOG = System.getLogger(TransactionBroadcaster.class.getName());
-
     private final Nodes nodes;
-    private final Consumer<Report> reports;
-    private final BlockingQueue<Transfer> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
+    private final SubmissionResults results;
+    private final Outbox outbox;
     private final WorkLoop loop;
     private final FailureLog failures = new FailureLog(TransactionBroadcaster.class);
 
     /** Owned by the broadcaster thread. */
     private long submittedNanos = System.nanoTime() - GATHER_NANOS;
 
-    /**
-     * Starts the broadcaster.
-     *
-     * @param reports takes what the nodes said; must not block for long
-     */
-    public TransactionBroadcaster(Nodes nodes, Consumer<Report> reports) {
+    /** Starts the broadcaster thread. */
+    TransactionBroadcaster(Nodes nodes, Outbox outbox, SubmissionResults results) {
         this.nodes = nodes;
-        this.reports = reports;
+        this.outbox = outbox;
+        this.results = results;
         this.loop = new WorkLoop("transfer-broadcaster", AFTER_FAILURE, STOP, this::work);
         loop.start();
-    }
-
-    /** Queues transfers for submission. */
-    public void deliver(List<Transfer> signed) {
-        for (Transfer transfer : signed) {
-            if (!queue.offer(transfer)) {
-                LOG.log(
-                        System.Logger.Level.DEBUG,
-                        "the broadcast queue is full; the remaining transfers are submitted later");
-                return;
-            }
-        }
     }
 
     @Override
@@ -103,7 +81,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
     }
 
     private void work() throws InterruptedException {
-        Transfer first = queue.poll(1, TimeUnit.SECONDS);
+        Transfer first = outbox.queue().poll(1, TimeUnit.SECONDS);
         if (first != null) {
             List<Transfer> batch = new ArrayList<>(Node.MAX_BATCH);
             batch.add(first);
@@ -114,15 +92,15 @@ public final class TransactionBroadcaster implements AutoCloseable {
 
     private void gather(List<Transfer> batch) throws InterruptedException {
         long left = GATHER_NANOS - (System.nanoTime() - submittedNanos);
-        if (left > 0 && queue.size() < Node.MAX_BATCH - 1) {
+        if (left > 0 && outbox.queue().size() < Node.MAX_BATCH - 1) {
             TimeUnit.NANOSECONDS.sleep(left);
         }
-        queue.drainTo(batch, Node.MAX_BATCH - 1);
+        outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);
         submittedNanos = System.nanoTime();
     }
 
     private void submit(List<Transfer> batch) {
-        Optional<BlockHash> network = nodes.network().map(dev.rensa.wallet.node.Network::hash);
+        Optional<BlockHash> network = nodes.network().map(Network::hash);
         List<Transfer> transfers = batch.stream()
                 .filter(transfer -> transfer.transaction() != null)
                 .filter(transfer -> network.isPresent() && transfer.network().equals(network.get()))
@@ -143,9 +121,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
         });
         NodeUnavailableException why = failure.get();
         if (!answers.isEmpty()) {
-            reports.accept(report(transfers, answers));
+            results.record(report(transfers, answers));
         } else if (why != null) {
-            reports.accept(report(transfers, why));
+            results.record(report(transfers, why));
         }
     }
 
@@ -185,7 +163,7 @@ public final class TransactionBroadcaster implements AutoCloseable {
                 taken.add(transfers.get(i));
             } else {
                 refusals.add(new Refusal(
-                        transfers.get(i), rejection.code(), rejection.detail(), FOR_EVER.contains(rejection.code())));
+                        transfers.get(i), rejection.code(), rejection.detail(), PERMANENT.contains(rejection.code())));
             }
         }
         return new Report(transfers.getFirst().network(), answers.size(), taken, refusals);

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -13,46 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The immutable state of a transfer. Each step creates the next version.
  *
- * @param network block 0's hash of the network that it is for
- * @param account index of the sender in its wallet
- * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
- * @param idempotencyKey the client's key, if any
- * @param requestHash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
- * @param mark the auxiliary randomness of its signatures, see {@link Marks}; null if it was accepted by a version that
- *     signed with fresh randomness
- * @param version steps so far, from 0
- * @param nonce from RESERVED on
- * @param transaction from SIGNED on: the one that is submitted to the nodes, or that was mined
- * @param former earlier ones of the same nonce that it replaces; one of them may be mined instead
- * @param height of the canonical block that holds it, when mined
- * @param block that block's hash
- * @param reasonCode why it ended, or why it waits
- * @param chain 0 for the current chain of the network; below 0 for one that ended on a chain which the network left
- *     when it was reset
+ * @param minedIn the canonical block that holds it, in the states MINED and FINAL
  */
 public record Transfer(
         TransferId id,
-        BlockHash network,
-        WalletId wallet,
-        int account,
-        PublicKey sender,
-        String kind,
-        Order order,
-        @Nullable String idempotencyKey,
-        String requestHash,
-        @Nullable Hash mark,
-        long createdAtMillis,
-        TransferState state,
-        int version,
-        long updatedAtMillis,
-        @Nullable Long nonce,
-        @Nullable Transaction transaction,
-        List<Transaction> former,
-        @Nullable Long height,
-        @Nullable BlockHash block,
-        @Nullable String reasonCode,
-        @Nullable String reason,
-        int chain) {
+        Payer payer,
+        Request request,
+        Status status,
+        Signing signing,
+        @Nullable FollowedBlock minedIn) {
 
     /** A transfer that a client requested. */
     public static final String PAYMENT = "payment";
@@ -69,217 +39,261 @@ public record Transfer(
     /** Reason of one that was open when its network was reset. */
     public static final String NETWORK_RESET = "network-reset";
 
+    /**
+     * The account that pays.
+     *
+     * @param network the hash of the network's block 0
+     * @param account index of the sender in its wallet
+     */
+    public record Payer(BlockHash network, WalletId wallet, int account, PublicKey sender) {}
+
+    /**
+     * What was requested. It never changes.
+     *
+     * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
+     * @param hash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
+     * @param mark the auxiliary randomness of its signatures, see {@link Marks}; null if it was accepted by a version that
+     *     signed with fresh randomness
+     */
+    public record Request(
+            String kind,
+            Order order,
+            @Nullable String idempotencyKey,
+            String hash,
+            @Nullable Hash mark,
+            long createdAtMillis) {}
+
+    /**
+     * The result of the last step.
+     *
+     * @param version steps so far, from 0
+     * @param reason why it ended, or why it waits
+     * @param chain 0 for the current chain of the network; below 0 for one that ended on a chain which the network left
+     *     when it was reset
+     */
+    public record Status(
+            TransferState state,
+            int version,
+            long updatedAtMillis,
+            @Nullable Reason reason,
+            int chain) {
+
+        private Status next(TransferState next, long now) {
+            return next(next, null, now);
+        }
+
+        /** An open transfer always belongs to the current chain. */
+        private Status next(TransferState next, @Nullable Reason why, long now) {
+            return new Status(next, version + 1, now, why, next.isOpen() ? 0 : chain);
+        }
+    }
+
+    /** A code for programs and a sentence for people. */
+    public record Reason(String code, @Nullable String detail) {}
+
+    /**
+     * The nonce and the transactions that were signed.
+     *
+     * @param nonce from RESERVED on
+     * @param transaction from SIGNED on: the one that is submitted to the nodes, or that was mined
+     * @param former earlier ones that it replaces; one of them may be mined instead
+     */
+    public record Signing(@Nullable Long nonce, @Nullable Transaction transaction, List<Transaction> former) {
+
+        private static Signing unsigned(@Nullable Long nonce, List<Transaction> former) {
+            return new Signing(nonce, null, former);
+        }
+
+        /** Makes a transaction the current one. The one that it replaces becomes a former one. */
+        private Signing with(Transaction next) {
+            if (transaction == null || transaction.equals(next)) {
+                return new Signing(next.nonce(), next, former);
+            }
+            List<Transaction> all = new ArrayList<>(former);
+            all.add(transaction);
+            all.remove(next);
+            return new Signing(next.nonce(), next, List.copyOf(all));
+        }
+    }
+
     /** Creates a transfer from a request. */
     static Transfer requested(TransferId id, TransferRequest request, String kind, long now) {
         return requested(id, request, Marks.of(request.from().wallet(), request.idempotencyKey(), id), kind, now);
     }
 
     /** The same with a mark that does not follow from the request alone. */
-    static Transfer requested(TransferId id, TransferRequest request, @Nullable Hash mark, String kind, long now) {
-        return new Transfer(
+    static Transfer requested(TransferId id, TransferRequest request, Hash mark, String kind, long now) {
+        Account from = request.from();
+        return requested(
                 id,
-                request.network(),
-                request.from().wallet(),
-                request.from().index(),
-                request.from().key(),
-                kind,
-                request.order(),
-                request.idempotencyKey(),
-                request.requestHash(),
-                mark,
-                now,
-                TransferState.REQUESTED,
-                0,
-                now,
-                null,
-                null,
-                List.of(),
-                null,
-                null,
-                null,
-                null,
-                0);
+                new Payer(request.network(), from.wallet(), from.index(), from.key()),
+                new Request(kind, request.order(), request.idempotencyKey(), request.requestHash(), mark, now));
+    }
+
+    private static Transfer requested(TransferId id, Payer payer, Request request) {
+        Status status = new Status(TransferState.REQUESTED, 0, request.createdAtMillis(), null, 0);
+        return new Transfer(id, payer, request, status, Signing.unsigned(null, List.of()), null);
     }
 
     /** Returns the transfer as it was accepted. */
     public Transfer asRequested() {
-        return requested(
-                id,
-                new TransferRequest(
-                        network,
-                        new Account(wallet, account, sender, createdAtMillis, null),
-                        order,
-                        idempotencyKey,
-                        requestHash,
-                        Transition.CLIENT),
-                mark,
-                kind,
-                createdAtMillis);
+        return requested(id, payer, request);
     }
 
     /** With the earlier transactions that the store keeps apart. */
-    public Transfer withFormer(List<Transaction> earlier) {
-        return copy(state, version, updatedAtMillis, nonce, transaction, earlier, height, block, reasonCode, reason);
+    public Transfer withFormer(List<Transaction> former) {
+        return new Transfer(id, payer, request, status, new Signing(nonce(), transaction(), former), minedIn);
+    }
+
+    /** Waiting for a nonce, and not held. */
+    Transfer released(long now) {
+        return unmined(status.next(TransferState.REQUESTED, now), Signing.unsigned(null, transactions()));
+    }
+
+    Transfer reserved(long nonce, long now) {
+        return unmined(status.next(TransferState.RESERVED, now), Signing.unsigned(nonce, signing.former()));
+    }
+
+    /** Signed, for the first time or with another transaction in the place of the current one. */
+    Transfer signed(Transaction signed, long now) {
+        return unmined(status.next(TransferState.SIGNED, now), signing.with(signed));
+    }
+
+    Transfer submitted(long now) {
+        return unmined(status.next(TransferState.SUBMITTED, now), signing);
+    }
+
+    Transfer mined(Transaction mined, long height, BlockHash block, long now) {
+        Status next = status.next(TransferState.MINED, now);
+        return new Transfer(id, payer, request, next, signing.with(mined), new FollowedBlock(height, block));
+    }
+
+    Transfer settled(long now) {
+        return with(status.next(TransferState.FINAL, now));
+    }
+
+    Transfer ended(TransferState end, String code, String detail, long now) {
+        return unmined(status.next(end, new Reason(code, detail), now), signing);
+    }
+
+    /** Keeps the state and records the reason. */
+    Transfer waiting(String code, String detail, long now) {
+        return with(status.next(state(), new Reason(code, detail), now));
+    }
+
+    private Transfer with(Status next) {
+        return new Transfer(id, payer, request, next, signing, minedIn);
+    }
+
+    private Transfer unmined(Status next, Signing nextSigning) {
+        return new Transfer(id, payer, request, next, nextSigning, null);
+    }
+
+    public BlockHash network() {
+        return payer.network();
+    }
+
+    public WalletId wallet() {
+        return payer.wallet();
+    }
+
+    public PublicKey sender() {
+        return payer.sender();
+    }
+
+    public Order order() {
+        return request.order();
+    }
+
+    public TransferState state() {
+        return status.state();
+    }
+
+    public int version() {
+        return status.version();
+    }
+
+    public @Nullable String reasonCode() {
+        return status.reason() == null ? null : status.reason().code();
+    }
+
+    public @Nullable String reason() {
+        return status.reason() == null ? null : status.reason().detail();
+    }
+
+    public @Nullable Long nonce() {
+        return signing.nonce();
+    }
+
+    public @Nullable Transaction transaction() {
+        return signing.transaction();
+    }
+
+    public @Nullable Long height() {
+        return minedIn == null ? null : minedIn.height();
+    }
+
+    public @Nullable BlockHash block() {
+        return minedIn == null ? null : minedIn.hash();
+    }
+
+    /** All its transactions, the current one first. */
+    List<Transaction> transactions() {
+        List<Transaction> all = new ArrayList<>();
+        if (signing.transaction() != null) {
+            all.add(signing.transaction());
+        }
+        all.addAll(signing.former());
+        return all;
     }
 
     /** The maximum cost to the sender, whichever of its transactions is mined. */
     public long cost() {
-        long cost = order.cost().mon();
-        if (transaction != null) {
-            cost = Math.max(cost, transaction.cost().mon());
-        }
-        for (Transaction earlier : former) {
-            cost = Math.max(cost, earlier.cost().mon());
+        long cost = order().cost().mon();
+        for (Transaction each : transactions()) {
+            cost = Math.max(cost, Reservation.NONE.with(each).debits().mon());
         }
         return cost;
     }
 
     /** Highest fee that one of its transactions offers, in mon. */
     public long highestFee() {
-        long fee = transaction == null ? order.fee().mon() : transaction.fee().mon();
-        for (Transaction earlier : former) {
-            fee = Math.max(fee, earlier.fee().mon());
+        long fee = signing.transaction() == null ? order().fee().mon() : 0;
+        for (Transaction each : transactions()) {
+            fee = Math.max(fee, each.fee().mon());
         }
         return fee;
     }
 
-    /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */
-    boolean isPaidBy(Transaction candidate) {
-        return order.isPaidBy(candidate);
-    }
-
-    /** Whether it is being cancelled. */
-    public boolean isBeingCancelled() {
-        return transaction != null && !isPaidBy(transaction);
-    }
-
-    /** Whether it ended before a network reset. The current chain does not contain it. */
-    public boolean isOfFormerChain() {
-        return chain < 0 || NETWORK_RESET.equals(reasonCode);
-    }
-
-    /** All its transactions, the current one first. */
-    List<Transaction> transactions() {
-        List<Transaction> all = new ArrayList<>();
-        if (transaction != null) {
-            all.add(transaction);
-        }
-        all.addAll(former);
-        return all;
-    }
-
-    /** Whether it gets no nonce until it is known whether another wallet of the same keys paid it. */
-    public boolean isHeld() {
-        return state == TransferState.REQUESTED && RESTORED.equals(reasonCode);
-    }
-
     /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */
     long validUntil() {
-        long last = order.validUntil();
+        long last = order().validUntil();
         for (Transaction each : transactions()) {
             last = last == 0 || each.validUntil() == 0 ? 0 : Math.max(last, each.validUntil());
         }
         return last;
     }
 
-    /** Waiting for a nonce, and not held. */
-    Transfer released(long now) {
-        return copy(TransferState.REQUESTED, version + 1, now, null, null, transactions(), null, null, null, null);
+    /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */
+    boolean isPaidBy(Transaction candidate) {
+        return order().isPaidBy(candidate);
     }
 
-    Transfer reserved(long reservedNonce, long now) {
-        return copy(TransferState.RESERVED, version + 1, now, reservedNonce, null, former, null, null, null, null);
+    public boolean isBeingCancelled() {
+        return signing.transaction() != null && !isPaidBy(signing.transaction());
     }
 
-    /** Signed, for the first time or with another transaction in the place of the current one. */
-    Transfer signed(Transaction signed, long now) {
-        return copy(
-                TransferState.SIGNED,
-                version + 1,
-                now,
-                signed.nonce(),
-                signed,
-                superseding(signed),
-                null,
-                null,
-                null,
-                null);
+    boolean isGapFiller() {
+        return request.kind().equals(GAP_FILLER);
     }
 
-    Transfer submitted(long now) {
-        return copy(TransferState.SUBMITTED, version + 1, now, nonce, transaction, former, null, null, null, null);
+    /** Whether it ended before a network reset. The current chain does not contain it. */
+    public boolean isOfFormerChain() {
+        return status.chain() < 0 || NETWORK_RESET.equals(reasonCode());
     }
 
-    Transfer mined(Transaction mined, long atHeight, BlockHash inBlock, long now) {
-        return copy(
-                TransferState.MINED,
-                version + 1,
-                now,
-                mined.nonce(),
-                mined,
-                superseding(mined),
-                atHeight,
-                inBlock,
-                null,
-                null);
-    }
-
-    Transfer settled(long now) {
-        return copy(TransferState.FINAL, version + 1, now, nonce, transaction, former, height, block, null, null);
-    }
-
-    Transfer ended(TransferState end, String code, String detail, long now) {
-        return copy(end, version + 1, now, nonce, transaction, former, null, null, code, detail);
-    }
-
-    /** Keeps the state and records the reason. */
-    Transfer waiting(String code, String detail, long now) {
-        return copy(state, version + 1, now, nonce, transaction, former, height, block, code, detail);
-    }
-
-    private List<Transaction> superseding(Transaction next) {
-        if (transaction == null || transaction.equals(next)) {
-            return former;
-        }
-        List<Transaction> all = new ArrayList<>(former);
-        all.add(transaction);
-        all.remove(next);
-        return List.copyOf(all);
-    }
-
-    private Transfer copy(
-            TransferState nextState,
-            int nextVersion,
-            long now,
-            @Nullable Long nextNonce,
-            @Nullable Transaction nextTransaction,
-            List<Transaction> nextFormer,
-            @Nullable Long nextHeight,
-            @Nullable BlockHash nextBlock,
-            @Nullable String nextReasonCode,
-            @Nullable String nextReason) {
-        return new Transfer(
-                id,
-                network,
-                wallet,
-                account,
-                sender,
-                kind,
-                order,
-                idempotencyKey,
-                requestHash,
-                mark,
-                createdAtMillis,
-                nextState,
-                nextVersion,
-                now,
-                nextNonce,
-                nextTransaction,
-                nextFormer,
-                nextHeight,
-                nextBlock,
-                nextReasonCode,
-                nextReason,
-                nextState.isOpen() ? 0 : chain);
+    /** Whether it gets no nonce until it is known whether another wallet of the same keys paid it. */
+    public boolean isHeld() {
+        return state() == TransferState.REQUESTED && RESTORED.equals(reasonCode());
     }
 }

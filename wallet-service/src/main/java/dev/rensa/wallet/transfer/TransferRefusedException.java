@@ -20,7 +20,7 @@ public final class TransferRefusedException extends RuntimeException {
     /** A replacement must offer more. */
     public static final String FEE_NOT_RAISED = "fee-not-raised";
 
-    /** Another replica has this sender's lane. */
+    /** Another replica holds this account. */
     public static final String HELD_ELSEWHERE = "held-elsewhere";
 
     /** Its approval was refused before the transfer was accepted. */

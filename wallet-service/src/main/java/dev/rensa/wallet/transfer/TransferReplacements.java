@@ -5,7 +5,6 @@ import dev.rensa.protocol.money.Amount;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Raises the fee of a transfer, or cancels it, before it is mined. Thread-safe. */
@@ -18,11 +17,11 @@ public final class TransferReplacements {
     static final String CANCELLED = "cancelled";
 
     private final TransferWriter writer;
-    private final Consumer<List<Transfer>> broadcaster;
+    private final Outbox outbox;
 
-    TransferReplacements(TransferWriter writer, Consumer<List<Transfer>> broadcaster) {
+    TransferReplacements(TransferWriter writer, Outbox outbox) {
         this.writer = writer;
-        this.broadcaster = broadcaster;
+        this.outbox = outbox;
     }
 
     /**
@@ -32,7 +31,7 @@ public final class TransferReplacements {
      * @param view the account as a node sees it
      */
     public CompletionStage<Transfer> raiseFee(Transfer transfer, Amount fee, AccountView view, String actor) {
-        return change(transfer, (ledger, current) -> {
+        return change(transfer, (state, current) -> {
             if (current.isBeingCancelled()) {
                 throw refused("it is being cancelled");
             }
@@ -44,21 +43,21 @@ public final class TransferReplacements {
             Funds.requirePayable(
                     raised.cost().mon(),
                     view,
-                    ledger.lane(current.sender()).promisedToOthers(current, view.nextNonce()));
-            return ledger.resign(current, raised, actor, "the fee was raised to " + fee);
+                    state.open().queue(current.sender()).promisedToOthers(current, view.nextNonce()));
+            return state.sequencer().signReplacement(current, raised, actor, "the fee was raised to " + fee);
         });
     }
 
     /**
-     * Cancels a transfer: at once when it is not signed; otherwise a payment of 1 mon to its own account competes for its
-     * nonce with a higher fee, and whichever is mined decides.
+     * Cancels a transfer: at once when it is not signed; otherwise a payment of 1 mon to its own account competes for
+     * its nonce with a higher fee, and whichever is mined decides.
      */
     public CompletionStage<Transfer> cancel(Transfer transfer, String actor) {
-        return change(transfer, (ledger, current) -> {
+        return change(transfer, (state, current) -> {
             if (!current.state().isUnderWay()) {
-                requireUnpaid(ledger, current);
-                return ledger.end(
-                        current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
+                requireUnpaid(state, current);
+                return state.journal()
+                        .end(current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
             }
             if (current.isBeingCancelled()) {
                 return current;
@@ -67,41 +66,43 @@ public final class TransferReplacements {
                     current.sender(),
                     Amount.ofMon(leastFee(current)),
                     current.order().validUntil());
-            return ledger.resign(current, nothing, actor, "to be cancelled by a payment of 1 mon to its own account");
+            return state.sequencer()
+                    .signReplacement(
+                            current, nothing, actor, "to be cancelled by a payment of 1 mon to its own account");
         });
     }
 
     /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */
-    private static void requireUnpaid(Ledger ledger, Transfer unsigned) {
-        if (!(unsigned.isHeld() || ledger.lane(unsigned.sender()).isCertain())
-                || ledger.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
+    private static void requireUnpaid(WriterState state, Transfer unsigned) {
+        if (!(unsigned.isHeld() || state.open().queue(unsigned.sender()).isReconciled())
+                || state.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
             throw TransferRefusedException.reconciling();
         }
     }
 
     private interface Change {
-        Transfer apply(Ledger ledger, Transfer current);
+        Transfer apply(WriterState state, Transfer current);
     }
 
     private CompletionStage<Transfer> change(Transfer transfer, Change change) {
-        Function<Ledger, Transfer> work = ledger -> {
-            ledger.claim(List.of(transfer.sender()));
-            if (!ledger.holds(transfer.sender())) {
+        Function<WriterState, Transfer> work = state -> {
+            state.loader().claim(List.of(transfer.sender()));
+            if (!state.leases().holds(transfer.sender())) {
                 throw new TransferRefusedException(
                         TransferRefusedException.HELD_ELSEWHERE,
                         "another replica serves this account: repeat the request until it reaches that replica");
             }
-            Transfer current = Optional.ofNullable(ledger.current(transfer.id()))
+            Transfer current = Optional.ofNullable(state.open().current(transfer.id()))
                     .filter(open -> open.state() != TransferState.MINED)
                     .orElseThrow(() -> refused("it is mined or has ended"));
-            Transfer changed = change.apply(ledger, current);
-            ledger.commit();
+            Transfer changed = change.apply(state, current);
+            state.journal().commit();
             if (changed.state().isUnderWay()) {
-                broadcaster.accept(List.of(changed));
+                outbox.add(List.of(changed));
             }
             return changed;
         };
-        return writer.with(transfer.network(), work);
+        return writer.submit(transfer.network(), work);
     }
 
     private static void requireRaised(Transfer current, Amount fee) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores transfers. Writes are atomic, and durable on return. They throw {@link LostLeaseException} if the replica's
- * lease has expired. One thread per process writes, and several read. Every method throws {@link DatabaseException} when
- * the storage fails.
+ * lease has expired. One thread per process writes, and several read. Every method throws {@link DatabaseException}
+ * when the storage fails.
  */
 public interface TransferStore {
 
@@ -71,13 +71,15 @@ public interface TransferStore {
      */
     List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys);
 
-    /** Open transfers of all lanes that a replica holds, oldest first. */
+    /** Open transfers of all accounts that a replica holds, oldest first. */
     List<Transfer> open(BlockHash network, ReplicaId holder);
 
     /** Open transfers of one sender, oldest first. */
     List<Transfer> open(BlockHash network, PublicKey sender);
 
-    /** Transfers without a nonce in the lanes that a replica holds, oldest first; without those that a backup held. */
+    /**
+     * Transfers without a nonce in the accounts that a replica holds, oldest first; without those that a backup held.
+     */
     List<Transfer> requested(BlockHash network, ReplicaId holder);
 
     /** Mon promised by a sender's open transfers that the account at this nonce has not paid yet. */

@@ -39,28 +39,28 @@ public final class TransferWriter implements AutoCloseable {
     /** Requests that may wait; more are refused at once. */
     private static final int MAX_QUEUE = 20_000;
 
-    private static final long IDLE_TURN_MILLIS = 1000;
+    private static final long IDLE_POLL_MILLIS = 1000;
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
     private static final System.Logger LOG = System.getLogger(TransferWriter.class.getName());
 
-    /** Polling interval for requests that other replicas accepted for lanes held here. */
-    private static final long SHARED_LOOK_MILLIS = 200;
+    /** Polling interval for requests that other replicas accepted for accounts held here. */
+    private static final long FOREIGN_POLL_MILLIS = 200;
 
     /** Renewals per lease period, so that one or two can be missed. */
-    private static final int RENEWALS_A_LEASE = 5;
+    private static final int RENEWALS_PER_LEASE = 5;
 
     private final TransferStore store;
     private final ReconciliationStore reconciliation;
-    private final LaneStore lanes;
+    private final LeaseStore leaseStore;
     private final Duration lease;
     private final Signer signer;
     private final TransferId.Source ids;
     private final Clock clock;
-    private final Consumer<List<Transfer>> broadcaster;
+    private final Outbox outbox;
     private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
     private final WorkLoop loop;
-    private final Heartbeat heartbeat;
+    private final ProgressMonitor monitor;
 
     /** Set before the queue is drained for the last time. Later callers fail their own commands. */
     private volatile boolean ended;
@@ -70,45 +70,45 @@ public final class TransferWriter implements AutoCloseable {
     private final OutcomeCounts outcomeCounts = new OutcomeCounts();
 
     /** Owned by the writer thread; absent before the first command and after a failure of the storage. */
-    private @Nullable Ledger ledger;
+    private @Nullable WriterState state;
 
-    /** The replica id of the last loaded ledger. The next ledger gets a new id. */
+    /** The replica id of the last loaded state. Each load gets a new id. */
     private @Nullable ReplicaId replica;
 
-    private long tendedMillis;
-    private long lookedMillis;
+    private long renewedMillis;
+    private long polledMillis;
 
     /**
      * Starts the writer thread.
      *
-     * @param lease how long this process may be silent before others take its lanes
-     * @param broadcaster takes signed transfers to the nodes; must not block
+     * @param lease how long this process may be silent before others take its accounts
      */
-    public TransferWriter(
+    TransferWriter(
             TransferStore store,
             ReconciliationStore reconciliation,
-            LaneStore lanes,
+            LeaseStore leaseStore,
             Duration lease,
             Signer signer,
             SecureRandom random,
             Clock clock,
-            Consumer<List<Transfer>> broadcaster) {
+            Outbox outbox) {
         this.store = store;
         this.reconciliation = reconciliation;
-        this.lanes = lanes;
+        this.leaseStore = leaseStore;
         this.lease = lease;
         this.signer = signer;
         this.ids = new TransferId.Source(random);
         this.clock = clock;
-        this.broadcaster = broadcaster;
-        this.heartbeat = new Heartbeat(clock);
-        this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::turn, this::end);
+        this.outbox = outbox;
+        this.monitor = new ProgressMonitor(clock);
+        this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::runOnce, this::end);
         loop.start();
     }
 
     /**
      * Accepts a transfer: when the answer comes it is durable. It fails with {@link TransferRefusedException}, or with
-     * {@link DatabaseException} when it is not known whether it was accepted: then ask again with the same idempotency key.
+     * {@link DatabaseException} when it is not known whether it was accepted: then ask again with the same idempotency
+     * key.
      *
      * @param view the sender's account as a node sees it
      */
@@ -135,16 +135,29 @@ public final class TransferWriter implements AutoCloseable {
 
     /** Whether other processes may serve the same transfers. */
     public boolean isShared() {
-        return lanes.isShared();
+        return leaseStore.isShared();
     }
 
-    /** Beats at least every second while the writer thread works. */
-    public Heartbeat heartbeat() {
-        return heartbeat;
+    /** Gets a report at least every second while the writer thread works. */
+    public ProgressMonitor progress() {
+        return monitor;
     }
 
-    /** Runs something on the writer thread, with the ledger of that network. */
-    <T> CompletableFuture<T> with(BlockHash network, Function<Ledger, T> work) {
+    /** Runs work on the writer thread, and waits for its result. */
+    <T> T call(BlockHash network, Function<WriterState, T> work) {
+        return WriterReplies.await(submit(network, work));
+    }
+
+    /** The same without a result. */
+    void run(BlockHash network, Consumer<WriterState> work) {
+        call(network, current -> {
+            work.accept(current);
+            return true;
+        });
+    }
+
+    /** Queues work for the writer thread, which passes it the state of that network. */
+    <T> CompletableFuture<T> submit(BlockHash network, Function<WriterState, T> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         put(new WriterCommand.Task<>(network, work, answer));
         return answer;
@@ -173,7 +186,7 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** The name under which this process holds its lanes; null while it holds none. For the writer thread. */
+    /** The name under which this process holds its accounts; null while it holds none. For the writer thread. */
     public @Nullable ReplicaId replica() {
         return replica;
     }
@@ -192,11 +205,11 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    private void turn() throws InterruptedException {
-        heartbeat.beat();
+    private void runOnce() throws InterruptedException {
+        monitor.report();
         WriterCommand first =
-                queue.poll(lanes.isShared() ? SHARED_LOOK_MILLIS : IDLE_TURN_MILLIS, TimeUnit.MILLISECONDS);
-        tend();
+                queue.poll(leaseStore.isShared() ? FOREIGN_POLL_MILLIS : IDLE_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        synchroniseReplicas();
         if (first != null) {
             List<WriterCommand> commands = new ArrayList<>(MAX_BATCH);
             commands.add(first);
@@ -215,30 +228,37 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** Renews the lease and loads the requests that other replicas accepted for lanes held here. */
-    private void tend() {
-        Ledger current = ledger;
-        if (current == null || !lanes.isShared()) {
+    /** Renews the lease and loads the requests that other replicas accepted for accounts held here. */
+    private void synchroniseReplicas() {
+        WriterState current = state;
+        if (current == null || !leaseStore.isShared()) {
             return;
         }
         long now = clock.millis();
-        if (now - tendedMillis >= lease.toMillis() / RENEWALS_A_LEASE) {
-            tendedMillis = now;
-            lookedMillis = now;
-            guarded(List.of(), () -> broadcaster.accept(current.tend()));
-        } else if (now - lookedMillis >= SHARED_LOOK_MILLIS) {
-            lookedMillis = now;
-            guarded(List.of(), () -> broadcaster.accept(current.takeRequested()));
+        if (now - renewedMillis >= lease.toMillis() / RENEWALS_PER_LEASE) {
+            renewedMillis = now;
+            polledMillis = now;
+            guarded(List.of(), () -> {
+                current.loader().renewLease();
+                advanceForeignRequests(current);
+            });
+        } else if (now - polledMillis >= FOREIGN_POLL_MILLIS) {
+            polledMillis = now;
+            guarded(List.of(), () -> advanceForeignRequests(current));
         }
     }
 
-    /** Releases the lanes immediately. If the database is unavailable, the lease expires instead. */
+    private void advanceForeignRequests(WriterState current) {
+        outbox.add(current.sequencer().advance(current.loader().loadForeignRequests()));
+    }
+
+    /** Releases the accounts immediately. If the database is unavailable, the lease expires instead. */
     private void leave() {
         ReplicaId left = replica;
         replica = null;
         if (left != null) {
             try {
-                lanes.leave(left);
+                leaseStore.leave(left);
             } catch (DatabaseException e) {
                 LOG.log(
                         System.Logger.Level.INFO,
@@ -267,19 +287,19 @@ public final class TransferWriter implements AutoCloseable {
                 case WriterCommand.Task<?> task -> {
                     guarded(run, () -> acceptAll(run));
                     run.clear();
-                    guarded(List.of(task), () -> task.run(ledgerOf(task.network())));
+                    guarded(List.of(task), () -> task.run(stateOf(task.network())));
                 }
                 case WriterCommand.Exclusive<?> exclusive -> {
                     guarded(run, () -> acceptAll(run));
                     run.clear();
-                    ledger = null;
+                    state = null;
                     exclusive.run();
                 }
             }
         }
         guarded(run, () -> acceptAll(run));
-        Ledger current = ledger;
-        openCount = current == null ? 0 : current.openCount();
+        WriterState current = state;
+        openCount = current == null ? 0 : current.open().count();
     }
 
     private void guarded(List<? extends WriterCommand> commands, Runnable work) {
@@ -287,12 +307,12 @@ public final class TransferWriter implements AutoCloseable {
             work.run();
         } catch (RequestTakenException e) {
             // Nothing was written, but the state in memory has changed.
-            ledger = null;
+            state = null;
             commands.forEach(command -> command.fail(e));
         } catch (RuntimeException | Error e) {
             // Memory may be ahead of the store now: read it again before the next command. An Error too must not end
             // this thread, on which every request waits.
-            ledger = null;
+            state = null;
             LOG.log(System.Logger.Level.ERROR, "could not write transfers; reloading them from the database", e);
             RuntimeException failure = e instanceof RuntimeException already
                     ? already
@@ -301,22 +321,20 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    private Ledger ledgerOf(BlockHash network) {
-        Ledger current = ledger;
-        if (current == null || !current.network().equals(network)) {
+    private WriterState stateOf(BlockHash network) {
+        WriterState current = state;
+        if (current == null || !current.journal().network().equals(network)) {
             leave();
             ReplicaId fresh = ReplicaId.fresh();
             replica = fresh;
-            current = Ledger.load(
-                    network,
+            AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
+            current = WriterState.load(
+                    new TransferJournal(network, store, fresh, ids, clock, outcomeCounts),
+                    leases,
                     store,
                     reconciliation,
-                    HeldLanes.join(network, lanes, fresh, lease),
-                    signer,
-                    ids,
-                    clock,
-                    outcomeCounts);
-            ledger = current;
+                    signer);
+            state = current;
         }
         return current;
     }
@@ -330,7 +348,7 @@ public final class TransferWriter implements AutoCloseable {
         } catch (RequestTakenException | RejectedRowException e) {
             // Retries each request alone after a conflict with another replica, a decided approval or a rejected row.
             // Nothing was written or answered yet.
-            ledger = null;
+            state = null;
             if (accepts.size() == 1) {
                 guarded(accepts, () -> acceptTogether(accepts));
             } else {
@@ -341,33 +359,34 @@ public final class TransferWriter implements AutoCloseable {
 
     private void acceptTogether(List<WriterCommand.Accept> accepts) {
         BlockHash network = accepts.getFirst().request().network();
-        Ledger current = ledgerOf(network);
+        WriterState current = stateOf(network);
         List<TransferRequest> requests =
                 accepts.stream().map(WriterCommand.Accept::request).toList();
-        current.claim(requests.stream().map(request -> request.from().key()).toList());
-        IdempotencyKeys named = new IdempotencyKeys(store, network, requests);
+        current.loader()
+                .claim(requests.stream().map(request -> request.from().key()).toList());
+        IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
         List<Transition> requested = new ArrayList<>();
         Map<CompletableFuture<Acceptance>, Acceptance> answers = new HashMap<>();
         Map<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new HashMap<>();
         for (WriterCommand.Accept accept : accepts) {
             try {
-                answers.put(accept.answer(), acceptOne(current, accept, requested, named));
+                answers.put(accept.answer(), acceptOne(current, accept, requested, keys));
             } catch (TransferRefusedException e) {
                 // Wait for the commit. If it fails, this request is checked again alone and may be accepted.
                 refusals.put(accept.answer(), e);
             }
         }
-        List<Transfer> signed = current.commitRequested(requested);
+        List<Transfer> signed = current.sequencer().commitRequested(requested);
         acceptedCount.add(requested.size());
         answers.forEach(CompletableFuture::complete);
         refusals.forEach(CompletableFuture::completeExceptionally);
-        broadcaster.accept(signed);
+        outbox.add(signed);
     }
 
     private Acceptance acceptOne(
-            Ledger current, WriterCommand.Accept accept, List<Transition> requested, IdempotencyKeys named) {
+            WriterState current, WriterCommand.Accept accept, List<Transition> requested, IdempotencyKeys keys) {
         TransferRequest request = accept.request();
-        Optional<Transfer> earlier = named.earlier(request);
+        Optional<Transfer> earlier = keys.earlier(request);
         if (earlier.isPresent()) {
             return new Acceptance(earlier.get(), true);
         }
@@ -378,7 +397,7 @@ public final class TransferWriter implements AutoCloseable {
         }
         Transfer transfer = current.admission().request(request, accept.view());
         requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));
-        named.add(transfer);
+        keys.add(transfer);
         return new Acceptance(transfer, false);
     }
 }

@@ -22,7 +22,7 @@ public record Transition(
         boolean keepsTransaction,
         boolean recognises) {
 
-    /** The wallet itself: its lanes, its rounds, or what it saw of nodes and chain. */
+    /** The wallet itself: its writer, its tracker, or what it saw of nodes and chain. */
     public static final String WALLET = "wallet";
 
     /** A client without a name. */

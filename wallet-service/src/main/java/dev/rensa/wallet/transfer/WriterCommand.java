@@ -38,11 +38,12 @@ sealed interface WriterCommand {
         }
     }
 
-    /** Something that is done with a network's ledger. */
-    record Task<T>(BlockHash network, Function<Ledger, T> work, CompletableFuture<T> answer) implements WriterCommand {
-        void run(Ledger ledger) {
+    /** Work on the writer's state of a network. */
+    record Task<T>(BlockHash network, Function<WriterState, T> work, CompletableFuture<T> answer)
+            implements WriterCommand {
+        void run(WriterState state) {
             try {
-                answer.complete(work.apply(ledger));
+                answer.complete(work.apply(state));
             } catch (TransferRefusedException | VaultLockedException e) {
                 // Both are thrown before anything is changed.
                 answer.completeExceptionally(e);

@@ -10,6 +10,10 @@
 /// fails because of one row, each of its requests is tried alone. After a failed commit the thread reads its
 /// state from the store again.
 ///
+/// **The writer's state has one class per job** (`WriterState`). `AccountLeases` and `TransferLoader` decide which
+/// accounts this replica serves. `TransferAdmission` checks funds. `TransferSequencer` assigns nonces and signs.
+/// `TransferJournal` applies steps and commits them.
+///
 /// **Transfers are submitted in groups.** A single transfer leaves at once. Under load, submissions follow each
 /// other after at least 25 ms.
 ///
@@ -23,10 +27,11 @@
 /// together with their blocks. A transfer is compared with them before it gets a nonce and before it ends unpaid
 /// (`Recognition`).
 ///
-/// **A lane assigns no nonce while a used nonce is unexplained** (`Doubt`). It waits until these transactions are in
+/// **An account gets no nonce while a used nonce is unexplained** (`NonceMismatch`). It waits until these transactions
+/// are in
 /// stored blocks. The mempool is not searched instead, because its content differs between nodes and is not final.
 /// A transfer that has expired, or that no node has confirmed, explains no nonce: lost commits may have passed it on.
-/// Without unknown transactions all this costs one hash per transfer and one query per lane.
+/// Without unknown transactions all this costs one hash per transfer and one query per account.
 ///
 /// **A shorter chain frees no nonce.** If the chain has lost a final transfer, its bytes are submitted again. Neither
 /// a later transfer nor a gap filler takes its nonce meanwhile.

@@ -202,7 +202,7 @@ class BackupStoryTest {
                 .sign(
                         key,
                         chain.network(),
-                        Objects.requireNonNull(transfer.mark()).toBytes());
+                        Objects.requireNonNull(transfer.request().mark()).toBytes());
     }
 
     @Test

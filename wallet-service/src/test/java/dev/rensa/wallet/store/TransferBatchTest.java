@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.Transfer;
@@ -52,7 +53,7 @@ class TransferBatchTest {
                 .add(
                         new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
                         Optional.of("sealed"));
-        new JdbcLaneStore(database).join(REPLICA, Duration.ofMinutes(10));
+        new JdbcLeaseStore(database).join(REPLICA, Duration.ofMinutes(10));
         store = new JdbcTransferStore(database);
         store.record(REPLICA, steps(number -> transfer(number, 0, TransferState.SIGNED, null)));
     }
@@ -84,7 +85,7 @@ class TransferBatchTest {
         List<String> keys = List.of("key-1", "key-", "key-10x", "KEY-2", "key-1", "key-519", "z", "\"{a,b}\\");
 
         assertThat(store.findByIdempotencyKeys(BlockHash.ZERO, TILL, keys))
-                .extracting(Transfer::idempotencyKey)
+                .extracting(each -> each.request().idempotencyKey())
                 .containsExactlyInAnyOrder("key-1", "key-519");
         assertThat(store.findByIdempotencyKeys(BlockHash.ZERO, new WalletId("shop"), List.of("key-0")))
                 .isEmpty();
@@ -100,26 +101,10 @@ class TransferBatchTest {
     private static Transfer transfer(int number, int version, TransferState state, Long height) {
         return new Transfer(
                 new TransferId("%032x".formatted(number)),
-                BlockHash.ZERO,
-                TILL,
-                0,
-                KEY,
-                "payment",
-                Order.of(KEY, Amount.ofMon(1)),
-                "key-" + number,
-                "hash",
-                null,
-                1,
-                state,
-                version,
-                2L + version,
-                (long) number,
-                null,
-                List.of(),
-                height,
-                height == null ? null : BlockHash.ZERO,
-                null,
-                null,
-                0);
+                new Transfer.Payer(BlockHash.ZERO, TILL, 0, KEY),
+                new Transfer.Request("payment", Order.of(KEY, Amount.ofMon(1)), "key-" + number, "hash", null, 1),
+                new Transfer.Status(state, version, 2L + version, null, 0),
+                new Transfer.Signing((long) number, null, List.of()),
+                height == null ? null : new FollowedBlock(height, BlockHash.ZERO));
     }
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A replica saw its payment in a block that the writer of the list of blocks never followed, and goes on from that list. Both
- * may see the chain at different times: a look is asked for by the test.
+ * A replica saw its payment in a block that the writer of the list of blocks never followed, and goes on from that
+ * list. Both may see the chain at different times: a look is asked for by the test.
  */
 @Tag("postgres")
 class ChainTakeoverTest {
@@ -113,7 +113,9 @@ class ChainTakeoverTest {
         writer.close();
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> WriterReplies.await(payer.engine().writer().with(chain.network(), Ledger::keepsChain)));
+                .until(() -> WriterReplies.await(payer.engine()
+                        .writer()
+                        .submit(chain.network(), state -> state.leases().holdsChain())));
     }
 
     private void requirePaid(Transfer transfer) {

@@ -46,7 +46,7 @@ class FailoverTest {
             holder.pay(faucet, RECIPIENT, 1, "first").join();
             CompletableFuture<Void> resumed = new CompletableFuture<>();
             CompletableFuture<Void> paused = new CompletableFuture<>();
-            var _ = holder.engine().writer().with(chain.network(), ledger -> {
+            var _ = holder.engine().writer().submit(chain.network(), state -> {
                 paused.complete(null);
                 return resumed.join();
             });
@@ -110,7 +110,9 @@ class FailoverTest {
 
         try (WalletBench holder = bench();
                 WalletBench asked = bench()) {
-            WriterReplies.await(holder.engine().writer().with(chain.network(), Ledger::openCount));
+            WriterReplies.await(holder.engine()
+                    .writer()
+                    .submit(chain.network(), state -> state.open().count()));
             assertThatThrownBy(asked.pay(payer, RECIPIENT, 10, "order")::join)
                     .hasMessageContaining("may have paid this request already");
 

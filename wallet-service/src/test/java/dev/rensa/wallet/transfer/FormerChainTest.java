@@ -86,7 +86,7 @@ class FormerChainTest {
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
         assertThat(bench.current(former).state()).isEqualTo(TransferState.FINAL);
         assertThat(bench.current(former).isOfFormerChain()).isTrue();
-        assertThat(bench.current(former).idempotencyKey()).isEqualTo("order 1");
+        assertThat(bench.current(former).request().idempotencyKey()).isEqualTo("order 1");
         assertThat(bench.current(again.transfer()).isOfFormerChain()).isFalse();
         assertThat(bench.pay(faucet, RECIPIENT, 5, "order 1").join().transfer().id())
                 .isEqualTo(again.transfer().id());

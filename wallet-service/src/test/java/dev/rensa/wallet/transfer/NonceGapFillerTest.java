@@ -49,7 +49,7 @@ class NonceGapFillerTest {
         bench.runUntil(() -> bench.isIn(later, TransferState.FINAL));
 
         assertThat(filler().transaction().fee()).isEqualTo(Amount.ofMon(700));
-        assertThat(filler().former()).isEmpty();
+        assertThat(filler().signing().former()).isEmpty();
     }
 
     @Test
@@ -61,7 +61,7 @@ class NonceGapFillerTest {
         for (int round = 0; round < 20; round++) {
             bench.round();
         }
-        assertThat(filler().former()).as("more than the limit is never offered").isEmpty();
+        assertThat(filler().signing().former()).as("more than the limit is never offered").isEmpty();
 
         full.setFeeToEnter(1);
 
@@ -135,12 +135,12 @@ class NonceGapFillerTest {
     }
 
     private boolean hasFiller() {
-        return all().stream().anyMatch(transfer -> transfer.kind().equals(Transfer.GAP_FILLER));
+        return all().stream().anyMatch(transfer -> transfer.request().kind().equals(Transfer.GAP_FILLER));
     }
 
     private Transfer filler() {
         return bench.current(all().stream()
-                .filter(transfer -> transfer.kind().equals(Transfer.GAP_FILLER))
+                .filter(transfer -> transfer.request().kind().equals(Transfer.GAP_FILLER))
                 .findFirst()
                 .orElseThrow());
     }

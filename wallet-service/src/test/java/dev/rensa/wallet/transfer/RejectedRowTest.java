@@ -64,7 +64,7 @@ class RejectedRowTest {
             chain.fund(payer.key(), 100);
             bench.round();
             CompletableFuture<Void> free = new CompletableFuture<>();
-            var _ = bench.engine().writer().with(chain.network(), ledger -> free.join());
+            var _ = bench.engine().writer().submit(chain.network(), state -> free.join());
 
             CompletableFuture<Acceptance> unfit =
                     bench.pay(payer, Order.of(RECIPIENT, Amount.ofMon(100)).withMemo("\0"), "unfit");

@@ -112,7 +112,7 @@ class ReplicasTest {
             Transfer first = holder.pay(payer, RECIPIENT, 30, "first").join().transfer();
             asked.round();
             CompletableFuture<Void> free = new CompletableFuture<>();
-            var _ = asked.engine().writer().with(chain.network(), ledger -> free.join());
+            var _ = asked.engine().writer().submit(chain.network(), state -> free.join());
 
             CompletableFuture<Acceptance> second = asked.pay(payer, RECIPIENT, 40, "second");
             CompletableFuture<Acceptance> tooMuch = asked.pay(payer, RECIPIENT, 40, "tooMuch");

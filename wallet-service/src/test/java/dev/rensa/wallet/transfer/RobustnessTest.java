@@ -116,8 +116,8 @@ class RobustnessTest {
     @Test
     void shouldTellWhenItMadeProgressLast() {
         try (WalletBench bench = new WalletBench(directory, chain, List.of(node))) {
-            Heartbeat rounds = bench.engine().tracker().heartbeat();
-            Heartbeat writer = bench.engine().writer().heartbeat();
+            ProgressMonitor rounds = bench.engine().tracker().progress();
+            ProgressMonitor writer = bench.engine().writer().progress();
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> rounds.silentMillis() > 300);
 
             long began = System.nanoTime();

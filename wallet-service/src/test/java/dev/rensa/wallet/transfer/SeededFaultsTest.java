@@ -128,7 +128,7 @@ class SeededFaultsTest {
         });
 
         List<Transfer> payments =
-                transfers().filter(each -> each.kind().equals(Transfer.PAYMENT)).toList();
+                transfers().filter(each -> each.request().kind().equals(Transfer.PAYMENT)).toList();
         assertThat(payments.stream()
                         .filter(each -> each.state() == TransferState.FINAL)
                         .map(Transfer::transaction))

@@ -127,7 +127,7 @@ class SharedCommitTest {
     private Runnable keepWriterBusy() {
         CompletableFuture<Void> free = new CompletableFuture<>();
         CompletableFuture<Void> busy = new CompletableFuture<>();
-        var _ = bench.engine().writer().with(chain.network(), ledger -> {
+        var _ = bench.engine().writer().submit(chain.network(), state -> {
             busy.complete(null);
             return free.join();
         });

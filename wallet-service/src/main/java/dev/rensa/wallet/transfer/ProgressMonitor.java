@@ -3,24 +3,24 @@ package dev.rensa.wallet.transfer;
 import java.time.Clock;
 
 /** Tells when some work last made progress. Thread-safe. */
-public final class Heartbeat {
+public final class ProgressMonitor {
 
     private final Clock clock;
-    private volatile long beatMillis;
+    private volatile long reportedMillis;
 
     /** Counts from now on. */
-    public Heartbeat(Clock clock) {
+    public ProgressMonitor(Clock clock) {
         this.clock = clock;
-        beat();
+        report();
     }
 
     /** Progress was made. */
-    public void beat() {
-        beatMillis = clock.millis();
+    public void report() {
+        reportedMillis = clock.millis();
     }
 
     /** Milliseconds since the last progress. */
     public long silentMillis() {
-        return Math.max(0, clock.millis() - beatMillis);
+        return Math.max(0, clock.millis() - reportedMillis);
     }
 }

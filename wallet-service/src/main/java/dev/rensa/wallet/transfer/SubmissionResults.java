@@ -6,49 +6,49 @@ import java.util.Objects;
  * Records the responses of nodes to submitted transfers. A late response may concern a transaction that was replaced
  * meanwhile. It is ignored, because the replacement must still be submitted.
  */
-public final class Outcomes {
+final class SubmissionResults {
 
     private final TransferWriter writer;
 
-    public Outcomes(TransferWriter writer) {
+    SubmissionResults(TransferWriter writer) {
         this.writer = writer;
     }
 
     /** Queues a report; it is durable some time later. */
-    public void enter(TransactionBroadcaster.Report report) {
-        var _ = writer.with(report.network(), ledger -> {
-            report.taken().forEach(transfer -> taken(ledger, transfer, report.nodes()));
-            report.refused().forEach(refusal -> refused(ledger, refusal));
-            ledger.commit();
+    void record(TransactionBroadcaster.Report report) {
+        var _ = writer.submit(report.network(), state -> {
+            report.taken().forEach(transfer -> taken(state.journal(), transfer, report.nodes()));
+            report.refused().forEach(refusal -> refused(state.journal(), refusal));
+            state.journal().commit();
             return true;
         });
     }
 
-    private static void taken(Ledger ledger, Transfer delivered, int nodes) {
-        Transfer current = ledger.current(delivered.id());
+    private static void taken(TransferJournal journal, Transfer delivered, int nodes) {
+        Transfer current = journal.open().current(delivered.id());
         if (current == null || !isPresent(current, delivered)) {
             return;
         }
         if (current.state() == TransferState.SIGNED || current.reasonCode() != null) {
-            ledger.step(
+            journal.step(
                     current,
-                    current.submitted(ledger.now()),
+                    current.submitted(journal.now()),
                     "accepted by " + nodes + (nodes == 1 ? " node" : " nodes"));
         }
     }
 
-    private static void refused(Ledger ledger, TransactionBroadcaster.Refusal refusal) {
-        Transfer current = ledger.current(refusal.transfer().id());
+    private static void refused(TransferJournal journal, TransactionBroadcaster.Refusal refusal) {
+        Transfer current = journal.open().current(refusal.transfer().id());
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;
         }
-        if (refusal.permanent() && current.former().isEmpty()) {
-            ledger.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
+        if (refusal.permanent() && current.signing().former().isEmpty()) {
+            journal.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
             // Recorded once per reason, not per attempt, so that the audit log does not grow while a node is full.
-            ledger.step(
+            journal.step(
                     current,
-                    current.waiting(refusal.code(), refusal.detail(), ledger.now()),
+                    current.waiting(refusal.code(), refusal.detail(), journal.now()),
                     "every node refused it for now: " + refusal.code());
         }
     }

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Sums the uncommitted spending of accounts that other replicas serve. It is not yet in a lane or in the database, and
+ * Sums the uncommitted spending of accounts that other replicas serve. It is not yet in a queue or in the database, and
  * covers one commit at most. Owned by the writer thread.
  */
-final class ForeignLaneSpending {
+final class ForeignSpending {
 
     private final Map<PublicKey, MonSum> asked = new HashMap<>();
 

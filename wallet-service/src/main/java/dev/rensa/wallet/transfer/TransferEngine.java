@@ -5,11 +5,9 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Connects the writer, the broadcaster and the tracker. */
-public final class Engine implements AutoCloseable {
+public final class TransferEngine implements AutoCloseable {
 
     private final TransferWriter writer;
     private final TransactionBroadcaster broadcaster;
@@ -19,37 +17,25 @@ public final class Engine implements AutoCloseable {
     private final Restoration restoration;
 
     /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
-    public Engine(
+    public TransferEngine(
             TransferStore store,
             ReconciliationStore reconciliation,
             ReceivedStore received,
             PayoutStore payoutStore,
-            LaneStore lanes,
+            LeaseStore leaseStore,
             Wallets wallets,
             Nodes nodes,
             Tracker.Settings settings,
             SecureRandom random,
             Clock clock) {
-        AtomicReference<Outcomes> outcomes = new AtomicReference<>();
-        // The broadcaster gets transfers from the writer, so the writer exists before the first report.
-        this.broadcaster = new TransactionBroadcaster(
-                nodes,
-                report -> Objects.requireNonNull(outcomes.get(), "set below").enter(report));
+        Outbox outbox = new Outbox();
         this.writer = new TransferWriter(
-                store,
-                reconciliation,
-                lanes,
-                settings.lease(),
-                new Signer(wallets),
-                random,
-                clock,
-                broadcaster::deliver);
-        FollowUpCommands followUps = new FollowUpCommands(writer, broadcaster::deliver);
+                store, reconciliation, leaseStore, settings.lease(), new Signer(wallets), random, clock, outbox);
+        FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);
-        this.replacements = new TransferReplacements(writer, broadcaster::deliver);
-        outcomes.set(new Outcomes(writer));
-        this.tracker =
-                new Tracker(nodes, store, reconciliation, received, writer, clock, settings, broadcaster::deliver);
+        this.replacements = new TransferReplacements(writer, outbox);
+        this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer));
+        this.tracker = new Tracker(nodes, store, reconciliation, received, writer, clock, settings, outbox);
         this.restoration = new Restoration(writer, tracker, followUps);
     }
 

@@ -10,35 +10,37 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Applies connected and abandoned blocks to transfers. Runs on the writer thread. */
-final class BlockEntry {
+final class BlockApplier {
 
-    private static final System.Logger LOG = System.getLogger(BlockEntry.class.getName());
+    private static final System.Logger LOG = System.getLogger(BlockApplier.class.getName());
 
-    private BlockEntry() {}
+    private BlockApplier() {}
 
     /** Updates the transfers in a block, including those that had already ended. */
-    static void mine(Ledger ledger, Block block) {
+    static void mine(WriterState state, Block block) {
         for (Transaction transaction : block.transactions()) {
-            Optional<Transfer> transfer = ledger.find(transaction.id());
+            Optional<Transfer> transfer = state.open().find(transaction.id());
             if (transfer.isPresent()) {
                 // A cancellation ends its transfer once it has enough confirmations: see {@link StalledTransferCheck}.
                 if (transfer.get().state().isUnderWay() && transfer.get().isPaidBy(transaction)) {
-                    mined(ledger, transfer.get(), transaction, block.height(), block.hash());
+                    mined(state.journal(), transfer.get(), transaction, block.height(), block.hash());
                 }
             } else {
-                ledger.findEnded(transaction)
+                state.journal()
+                        .findEnded(transaction)
                         .filter(ended -> ended.isPaidBy(transaction))
-                        .ifPresent(ended -> revive(ledger, ended, transaction, block));
+                        .ifPresent(ended -> revive(state, ended, transaction, block));
             }
         }
     }
 
     /** Marks the transfer as mined in the block. */
-    static Transfer mined(Ledger ledger, Transfer transfer, Transaction transaction, long height, BlockHash block) {
-        endRival(ledger, transfer, transaction.nonce());
-        return ledger.step(
+    static Transfer mined(
+            TransferJournal journal, Transfer transfer, Transaction transaction, long height, BlockHash block) {
+        endRival(journal, transfer, transaction.nonce());
+        return journal.step(
                 transfer,
-                transfer.mined(transaction, height, block, ledger.now()),
+                transfer.mined(transaction, height, block, journal.now()),
                 "mined at height " + height + " in block " + block);
     }
 
@@ -47,38 +49,38 @@ final class BlockEntry {
      *
      * @param reopened the final transfers among them
      */
-    static void undo(Ledger ledger, long fork, List<Transfer> reopened) {
-        ledger.claim(reopened.stream().map(Transfer::sender).toList());
-        for (Transfer transfer : ledger.open()) {
+    static void undo(WriterState state, long fork, List<Transfer> reopened) {
+        state.loader().claim(reopened.stream().map(Transfer::sender).toList());
+        for (Transfer transfer : state.open().all()) {
             Long height = transfer.height();
             if (transfer.state() == TransferState.MINED && height != null && height > fork) {
-                sendBack(ledger, transfer);
+                undoMining(state.journal(), transfer);
             }
         }
         for (Transfer lost : reopened) {
-            if (ledger.holds(lost.sender())) {
-                reopen(ledger, lost);
+            if (state.leases().holds(lost.sender())) {
+                reopen(state.journal(), lost);
             } else {
                 // The replica that serves it may stop before it notices the loss.
-                ledger.unchecked().addSender(lost.sender());
+                state.unchecked().addSender(lost.sender());
             }
         }
     }
 
     /**
-     * Returns a lost final transfer to the nodes. It ends instead if another transfer has its nonce by now, because nodes
-     * have the transaction of that one.
+     * Returns a lost final transfer to the nodes. It ends instead if another transfer has its nonce by now, because
+     * nodes have the transaction of that one.
      *
      * @return the transfer if this call has opened it
      */
-    static Optional<Transfer> reopen(Ledger ledger, Transfer lost) {
+    static Optional<Transfer> reopen(TransferJournal journal, Transfer lost) {
         long nonce = Objects.requireNonNull(lost.nonce(), "a final transfer has a nonce");
-        Optional<Transfer> holder = ledger.holderOf(lost.sender(), nonce);
+        Optional<Transfer> holder = journal.open().queue(lost.sender()).holderOf(nonce);
         if (holder.isEmpty()) {
-            return Optional.of(sendBack(ledger, lost));
+            return Optional.of(undoMining(journal, lost));
         }
         if (!holder.get().id().equals(lost.id())) {
-            ledger.end(
+            journal.end(
                     lost,
                     TransferState.REPLACED,
                     "nonce-used",
@@ -89,41 +91,41 @@ final class BlockEntry {
     }
 
     /** Its block is no longer on the chain. */
-    static Transfer sendBack(Ledger ledger, Transfer transfer) {
-        return ledger.step(
+    static Transfer undoMining(TransferJournal journal, Transfer transfer) {
+        return journal.step(
                 transfer,
-                transfer.submitted(ledger.now()),
+                transfer.submitted(journal.now()),
                 "undone: its block " + transfer.block() + " at height " + transfer.height() + " was abandoned");
     }
 
     /** Finalises transfers with enough confirmations, and undoes those whose block was replaced. */
-    static void settle(Ledger ledger, List<FollowedBlock> entered, int confirmations) {
+    static void settle(TransferJournal journal, List<FollowedBlock> applied, int confirmations) {
         Map<Long, BlockHash> canonical = new HashMap<>();
-        entered.forEach(block -> canonical.put(block.height(), block.hash()));
-        long tipHeight = entered.getLast().height();
-        for (Transfer transfer : ledger.open()) {
+        applied.forEach(block -> canonical.put(block.height(), block.hash()));
+        long tipHeight = applied.getLast().height();
+        for (Transfer transfer : journal.open().all()) {
             Long height = transfer.height();
             if (transfer.state() != TransferState.MINED
                     || height == null
-                    || ledger.unchecked().isUnconfirmed(transfer)) {
+                    || journal.unchecked().isUnconfirmed(transfer)) {
                 continue;
             }
             BlockHash there = canonical.get(height);
             if (there != null && !there.equals(transfer.block())) {
-                sendBack(ledger, transfer);
+                undoMining(journal, transfer);
             } else {
-                settle(ledger, transfer, tipHeight, confirmations);
+                settle(journal, transfer, tipHeight, confirmations);
             }
         }
     }
 
     /** Finalises a transfer in a block of the followed chain, if it has enough confirmations. */
-    static void settle(Ledger ledger, Transfer mined, long tipHeight, int confirmations) {
+    static void settle(TransferJournal journal, Transfer mined, long tipHeight, int confirmations) {
         Long height = mined.height();
         if (height != null && tipHeight - height + 1 >= confirmations) {
-            ledger.step(
+            journal.step(
                     mined,
-                    mined.settled(ledger.now()),
+                    mined.settled(journal.now()),
                     confirmations + (confirmations == 1 ? " confirmation" : " confirmations"));
         }
     }
@@ -132,9 +134,9 @@ final class BlockEntry {
      * Reopens an ended transfer whose transaction was mined, for example when a chain returns after a reset. Another
      * transfer that got its nonce meanwhile can never be mined.
      */
-    private static void revive(Ledger ledger, Transfer ended, Transaction transaction, Block block) {
-        ledger.claim(List.of(ended.sender()));
-        if (!ledger.holds(ended.sender())) {
+    private static void revive(WriterState state, Transfer ended, Transaction transaction, Block block) {
+        state.loader().claim(List.of(ended.sender()));
+        if (!state.leases().holds(ended.sender())) {
             return;
         }
         LOG.log(
@@ -143,19 +145,26 @@ final class BlockEntry {
                 ended.id(),
                 ended.state().code(),
                 block.height());
-        endRival(ledger, ended, transaction.nonce());
-        ledger.step(
-                ended,
-                ended.mined(transaction, block.height(), block.hash(), ledger.now()),
-                "mined at height " + block.height() + " in block " + block.hash() + " although it had ended as "
-                        + ended.state().code());
+        endRival(state.journal(), ended, transaction.nonce());
+        state.journal()
+                .step(
+                        ended,
+                        ended.mined(
+                                transaction,
+                                block.height(),
+                                block.hash(),
+                                state.journal().now()),
+                        "mined at height " + block.height() + " in block " + block.hash() + " although it had ended as "
+                                + ended.state().code());
     }
 
     /** Other transfers with the nonce of a mined transfer can never be mined. */
-    private static void endRival(Ledger ledger, Transfer mined, long nonce) {
-        ledger.holderOf(mined.sender(), nonce)
+    private static void endRival(TransferJournal journal, Transfer mined, long nonce) {
+        journal.open()
+                .queue(mined.sender())
+                .holderOf(nonce)
                 .filter(holder -> !holder.id().equals(mined.id()))
-                .ifPresent(rival -> ledger.end(
+                .ifPresent(rival -> journal.end(
                         rival,
                         TransferState.REPLACED,
                         "nonce-used",

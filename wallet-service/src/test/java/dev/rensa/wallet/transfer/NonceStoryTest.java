@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What befalls transfers between acceptance and finality. */
-class LaneStoryTest {
+class NonceStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
@@ -299,7 +299,7 @@ class LaneStoryTest {
                 .isEqualTo(1);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(7);
         assertThat(bench.store().list(chain.network(), faucet.wallet(), null, 10))
-                .extracting(Transfer::kind)
+                .extracting(each -> each.request().kind())
                 .contains(Transfer.GAP_FILLER);
     }
 

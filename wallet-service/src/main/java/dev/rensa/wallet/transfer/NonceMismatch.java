@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says that the nodes and the database disagree about the used nonces of an account. A transaction that the wallet has
- * not seen may pay any request, so the account's lane assigns no nonce. Owned by the writer thread.
+ * not seen may pay any request, so the account gets no new nonce. Owned by the writer thread.
  */
-final class Doubt {
+final class NonceMismatch {
 
     /** Rounds for which an earlier view is kept, so that a chain that grows fast cannot outrun the check. */
     private static final int VIEW_ROUNDS = 10;
@@ -17,18 +17,18 @@ final class Doubt {
     /** Rounds after which waiting transfers show the reason. Reading the latest block usually takes fewer. */
     private static final int SILENT_ROUNDS = 3;
 
-    private static final System.Logger LOG = System.getLogger(Doubt.class.getName());
+    private static final System.Logger LOG = System.getLogger(NonceMismatch.class.getName());
 
     private @Nullable AccountView earlier;
     private int rounds;
 
-    /** Ends the doubt if the stored blocks explain all nonces of a current view. Does not commit. */
-    void check(Ledger ledger, PublicKey sender, AccountView view) {
-        Lane lane = ledger.lane(sender);
-        Recognition recognition = ledger.recognition();
+    /** Ends the mismatch if the stored blocks explain all nonces of a current view. Does not commit. */
+    void check(WriterState state, PublicKey sender, AccountView view) {
+        AccountQueue queue = state.open().queue(sender);
+        Recognition recognition = state.recognition();
         AccountView covered =
                 recognition.covers(view) ? view : earlier != null && recognition.covers(earlier) ? earlier : null;
-        if (covered != null && lane.resolve(covered, view)) {
+        if (covered != null && queue.resolve(covered, view)) {
             recognition.refresh();
             return;
         }
@@ -36,18 +36,18 @@ final class Doubt {
             earlier = view;
         }
         if (++rounds >= SILENT_ROUNDS) {
-            explain(ledger, sender, lane);
+            explain(state.journal(), sender, queue);
         }
     }
 
-    private static void explain(Ledger ledger, PublicKey sender, Lane lane) {
-        List<Transfer> silent = lane.waiting().stream()
+    private static void explain(TransferJournal journal, PublicKey sender, AccountQueue queue) {
+        List<Transfer> silent = queue.waiting().stream()
                 .filter(each -> each.reasonCode() == null)
                 .toList();
         String why = "the nodes and the wallet's database disagree about the transactions of this account. "
                 + "The transfer waits until blocks have settled that, so that nothing is paid twice";
         for (Transfer transfer : silent) {
-            ledger.step(transfer, transfer.waiting(Transfer.RECONCILING, why, ledger.now()), "held: " + why);
+            journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
         }
         if (!silent.isEmpty()) {
             LOG.log(

@@ -8,11 +8,12 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Records which process holds each sender's lane. A process joins with a new id and a lease. Each write renews the
+ * Records which process holds each paying account. A process joins with a new id and a lease. Each write renews the
  * lease or throws {@link LostLeaseException}. Any process can remove a holder whose lease has expired by the database's
- * clock. This frees its lanes and fences its writes. Every method throws {@link DatabaseException} when the storage fails.
+ * clock. This frees its accounts and fences its writes. Every method throws {@link DatabaseException} when the storage
+ * fails.
  */
-public interface LaneStore {
+public interface LeaseStore {
 
     /** Whether other processes may use the same storage. If not, joining removes all other replicas. */
     boolean isShared();
@@ -20,22 +21,22 @@ public interface LaneStore {
     /** Registers a replica under a new id. */
     void join(ReplicaId replica, Duration lease);
 
-    /** Leaves; its lanes are free at once. */
+    /** Leaves; its accounts are free at once. */
     void leave(ReplicaId replica);
 
     /** Renews a lease; false when it is lost. */
     boolean renew(ReplicaId replica);
 
-    /** Frees the lanes of all whose lease has run out. */
+    /** Frees the accounts of all whose lease has run out. */
     void removeExpired();
 
-    /** Takes every free lane that has open transfers. */
+    /** Takes every free account that has open transfers. */
     void adopt(BlockHash network, ReplicaId replica);
 
-    /** Takes those lanes that are free; returns those of them that it holds now. */
+    /** Takes those accounts that are free; returns those of them that it holds now. */
     Set<PublicKey> claim(BlockHash network, ReplicaId replica, Collection<PublicKey> senders);
 
-    /** All lanes that it holds. */
+    /** All accounts that it holds. */
     Set<PublicKey> held(BlockHash network, ReplicaId replica);
 
     void release(BlockHash network, ReplicaId replica, Collection<PublicKey> senders);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The open transfers of one sender. Assigns consecutive nonces and tracks the reserved funds. Owned by the writer
  * thread.
  */
-final class Lane {
+final class AccountQueue {
 
     /** Maximum number of gaps to fill at a time. */
     private static final int MAX_GAPS = 100;
@@ -31,7 +31,7 @@ final class Lane {
 
     private long nextNonce;
     private boolean known;
-    private @Nullable Doubt doubt;
+    private @Nullable NonceMismatch mismatch;
 
     /** Lower nonces are those of final transfers, or were seen in blocks. */
     private long explainedBelow;
@@ -50,7 +50,7 @@ final class Lane {
         return known;
     }
 
-    /** Marks the lane as in use. */
+    /** Marks the queue as in use. */
     void use(long now) {
         usedMillis = now;
     }
@@ -65,21 +65,23 @@ final class Lane {
     }
 
     /** Present while the nodes and the database disagree about the used nonces. */
-    Optional<Doubt> doubt() {
-        return Optional.ofNullable(doubt);
+    Optional<NonceMismatch> mismatch() {
+        return Optional.ofNullable(mismatch);
     }
 
-    /** Whether every used nonce is explained, so that no transaction which the wallet has not seen can pay a request. */
-    boolean isCertain() {
-        return known && doubt == null;
+    /**
+     * Whether every used nonce is explained, so that no transaction which the wallet has not seen can pay a request.
+     */
+    boolean isReconciled() {
+        return known && mismatch == null;
     }
 
-    /** Whether a view has mined nonces that this lane never assigned or saw. */
+    /** Whether a view has mined nonces that this queue never assigned or saw. */
     private boolean isBehind(AccountView view) {
         return view.nextNonce() > nextNonce;
     }
 
-    /** Whether nodes have pending transactions of this account that no transfer of this lane explains. */
+    /** Whether nodes have pending transactions of this account that no transfer of this queue explains. */
     boolean hasForeignPending(AccountView view) {
         for (long nonce = Math.max(view.nextNonce(), explainedBelow); nonce < view.pendingNextNonce(); nonce++) {
             Transfer holder = byNonce.get(nonce);
@@ -90,7 +92,7 @@ final class Lane {
         return false;
     }
 
-    /** Whether more transactions wait behind a gap than this lane has there. */
+    /** Whether more transactions wait behind a gap than this queue has there. */
     private boolean hasForeignQueued(AccountView view) {
         long queued = view.pendingTransactions() - (view.pendingNextNonce() - view.nextNonce());
         return queued > 0
@@ -111,8 +113,8 @@ final class Lane {
     }
 
     /**
-     * Compares the first view of the account with what the database knows. A view that lacks final transfers raises a doubt
-     * too: the node lags, or the chain went back and the wallet has not undone them yet.
+     * Compares the first view of the account with what the database knows. A view that lacks final transfers is a
+     * mismatch too: the node lags, or the chain went back and the wallet has not undone them yet.
      */
     void begin(long nonceAfterFinal, AccountView view) {
         known = true;
@@ -122,7 +124,7 @@ final class Lane {
                 || hasUnexplainedMined(view)
                 || hasForeignPending(view)
                 || hasForeignQueued(view)) {
-            doubt = new Doubt();
+            mismatch = new NonceMismatch();
         }
     }
 
@@ -136,20 +138,20 @@ final class Lane {
         return false;
     }
 
-    /** Applies a node's view of the account, which may be stale. A used nonce that is free here raises a doubt. */
+    /** Applies a node's view of the account, which may be stale. A used nonce that is free here is a mismatch. */
     void learn(AccountView view) {
         long used = Math.max(view.nextNonce(), view.pendingNextNonce());
-        if (doubt == null && used > (freed.isEmpty() ? nextNonce : Math.min(nextNonce, freed.first()))) {
-            doubt = new Doubt();
+        if (mismatch == null && used > (freed.isEmpty() ? nextNonce : Math.min(nextNonce, freed.first()))) {
+            mismatch = new NonceMismatch();
         }
         freed.headSet(view.nextNonce()).clear();
     }
 
     /**
-     * Ends the doubt unless the current view has further unknown transactions.
+     * Ends the mismatch unless the current view has further unknown transactions.
      *
      * @param covered a view whose mined transactions the wallet has seen
-     * @return whether the doubt ended
+     * @return whether the mismatch ended
      */
     boolean resolve(AccountView covered, AccountView current) {
         explainedBelow = covered.nextNonce();
@@ -158,13 +160,13 @@ final class Lane {
         if (isBehind(current) || hasForeignPending(current) || hasForeignQueued(current)) {
             return false;
         }
-        doubt = null;
+        mismatch = null;
         return true;
     }
 
     /** The number of transfers that get no nonce because an unknown transaction may pay them. */
     int heldCount() {
-        return doubt != null
+        return mismatch != null
                 ? waiting.size()
                 : (int) waiting.values().stream().filter(Transfer::isHeld).count();
     }
@@ -234,7 +236,7 @@ final class Lane {
     List<Long> gaps(AccountView view) {
         long from = Math.max(view.nextNonce(), view.pendingNextNonce());
         long end = byNonce.isEmpty() ? 0 : byNonce.lastKey();
-        if (doubt != null && !waiting.isEmpty() && hasForeignQueued(view)) {
+        if (mismatch != null && !waiting.isEmpty() && hasForeignQueued(view)) {
             end = Math.max(end, from + 1);
         }
         List<Long> gaps = new ArrayList<>();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The same stories on PostgreSQL. */
 @Tag("postgres")
-class PostgresLaneStoryTest extends LaneStoryTest {
+class PostgresNonceStoryTest extends NonceStoryTest {
 
     @Override
     TestDatabase database(Path home) {

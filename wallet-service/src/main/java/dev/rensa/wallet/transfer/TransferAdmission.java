@@ -5,15 +5,21 @@ import dev.rensa.protocol.crypto.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides whether an account can take further requests, and adds them to the ledger. Owned by the writer thread. */
-final class Admission {
+/**
+ * Decides whether an account can take further requests, and adds them to the open transfers. Owned by the writer
+ * thread.
+ */
+final class TransferAdmission {
 
-    private final Ledger ledger;
+    private final TransferJournal journal;
+    private final AccountLeases leases;
+    private final Recognition recognition;
     private final TransferStore store;
-    private final ForeignLaneSpending foreignSpending = new ForeignLaneSpending();
 
-    Admission(Ledger ledger, TransferStore store) {
-        this.ledger = ledger;
+    TransferAdmission(TransferJournal journal, AccountLeases leases, Recognition recognition, TransferStore store) {
+        this.journal = journal;
+        this.leases = leases;
+        this.recognition = recognition;
         this.store = store;
     }
 
@@ -24,7 +30,7 @@ final class Admission {
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
      */
     Transfer request(TransferRequest request, AccountView view) {
-        Transfer transfer = Transfer.requested(ledger.nextId(), request, Transfer.PAYMENT, ledger.now());
+        Transfer transfer = Transfer.requested(journal.nextId(), request, Transfer.PAYMENT, journal.now());
         admit(List.of(transfer), view);
         return transfer;
     }
@@ -38,50 +44,46 @@ final class Admission {
         List<Transfer> lines = new ArrayList<>(payout.orders().size());
         for (Order order : payout.orders()) {
             lines.add(Transfer.requested(
-                    ledger.nextId(),
+                    journal.nextId(),
                     new TransferRequest(
                             payout.network(), payout.from(), order, null, payout.requestHash(), payout.actor()),
                     Marks.ofLine(payout.from().wallet(), payout.idempotencyKey(), lines.size()),
                     Transfer.PAYMENT,
-                    ledger.now()));
+                    journal.now()));
         }
         admit(lines, view);
         return lines;
     }
 
-    /** Called after the added requests are committed. */
-    void committed() {
-        foreignSpending.clear();
-    }
-
     private void admit(List<Transfer> requested, AccountView view) {
         PublicKey sender = requested.getFirst().sender();
-        boolean here = ledger.holds(sender);
-        Lane lane = ledger.lane(sender);
+        boolean here = leases.holds(sender);
+        AccountQueue queue = journal.open().queue(sender);
         if (here) {
-            lane.use(ledger.now());
-            ledger.recognition().learn(lane, sender, view);
+            queue.use(journal.now());
+            recognition.learn(queue, sender, view);
         }
-        Funds.requireRoom(ledger.openCount(), requested.size());
+        Funds.requireRoom(journal.open().count(), requested.size());
         long cost = cost(requested);
         long promised = here
-                ? lane.promised(view.nextNonce())
-                : foreignSpending.promised(sender, store.promised(ledger.network(), sender, view.nextNonce()));
+                ? queue.promised(view.nextNonce())
+                : journal.foreignSpending()
+                        .promised(sender, store.promised(journal.network(), sender, view.nextNonce()));
         if (cost > view.balance() - promised) {
-            boolean isBehind = here ? !lane.isCertain() : ledger.recognition().isBehind(sender, view);
+            boolean isBehind = here ? !queue.isReconciled() : recognition.isBehind(sender, view);
             requirePaidOrPayable(requested, view, promised, isBehind);
         }
         if (here) {
-            requested.forEach(ledger::add);
+            requested.forEach(journal.open()::add);
         } else {
-            foreignSpending.add(sender, cost);
+            journal.foreignSpending().add(sender, cost);
         }
     }
 
     /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */
     private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long promised, boolean isBehind) {
-        ledger.recognition().refresh();
-        Recognition.Matches matches = ledger.recognition().search(requested);
+        recognition.refresh();
+        Recognition.Matches matches = recognition.search(requested);
         long unpaid =
                 cost(requested.stream().filter(each -> !matches.mayBePaid(each)).toList());
         if (unpaid > 0 && unpaid > view.balance() - promised) {

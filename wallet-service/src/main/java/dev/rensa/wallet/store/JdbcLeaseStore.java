@@ -3,7 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
-import dev.rensa.wallet.transfer.LaneStore;
+import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
 import jakarta.inject.Singleton;
@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Replicas and their lanes in two tables. A replica is alive as long as its row is there; deleting the row deletes its
- * lanes with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after its
- * deletion.
+ * Replicas and their accounts in two tables. A replica is alive as long as its row is there; deleting the row deletes
+ * its accounts with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after
+ * its deletion.
  */
 @Singleton
-public final class JdbcLaneStore implements LaneStore {
+public final class JdbcLeaseStore implements LeaseStore {
 
     private final WalletDatabase database;
 
-    public JdbcLaneStore(WalletDatabase database) {
+    public JdbcLeaseStore(WalletDatabase database) {
         this.database = database;
     }
 
