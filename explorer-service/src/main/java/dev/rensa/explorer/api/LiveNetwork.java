@@ -3,11 +3,11 @@ package dev.rensa.explorer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.explorer.tree.Agreement;
 import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.TreeBlock;
@@ -121,7 +121,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     }
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         String change = change(now, previous);
         if (change != null) {
             tell("node", new NodeChangeEvent(now.identity(), now.url().toString(), change, null));

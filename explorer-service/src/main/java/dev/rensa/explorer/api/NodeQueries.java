@@ -1,8 +1,8 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.ExplanationView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.FinalityView;
@@ -16,7 +16,7 @@ import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +116,7 @@ public class NodeQueries {
             directory.client(node).ifPresent(client -> {
                 try {
                     answers.add(new Answer<>(node, client.explain(id)));
-                } catch (NodeTroubleException e) {
+                } catch (NodeUnavailableException e) {
                     // The node's follower detects and reports the failure.
                 }
             });
@@ -127,7 +127,7 @@ public class NodeQueries {
     /** Hands a transaction to the first node that answers. */
     SubmissionView submit(Transaction transaction) {
         for (NodeView node : directory.bestFirst().stream().limit(MAX_ASKED).toList()) {
-            Optional<NodeClient> client = directory.client(node);
+            Optional<ObservedNode> client = directory.client(node);
             if (client.isEmpty()) {
                 continue;
             }
@@ -135,7 +135,7 @@ public class NodeQueries {
                 return client.get().submit(transaction);
             } catch (NodeRefusalException e) {
                 throw new ProblemException(e.problem());
-            } catch (NodeTroubleException e) {
+            } catch (NodeUnavailableException e) {
                 // The same bytes may be given to another node: a transaction is mined only once.
             }
         }
@@ -151,7 +151,7 @@ public class NodeQueries {
     private <T> Optional<Answer<T>> firstAnswer(Question<T> question) {
         List<NodeView> nodes = directory.bestFirst().stream().limit(MAX_ASKED).toList();
         for (NodeView node : nodes) {
-            Optional<NodeClient> client = directory.client(node);
+            Optional<ObservedNode> client = directory.client(node);
             if (client.isEmpty()) {
                 continue;
             }
@@ -160,7 +160,7 @@ public class NodeQueries {
                 if (answer.isPresent()) {
                     return Optional.of(new Answer<>(node, answer.get()));
                 }
-            } catch (NodeTroubleException e) {
+            } catch (NodeUnavailableException e) {
                 // The node's follower detects and reports the failure. Try the next node.
             }
         }
@@ -175,6 +175,6 @@ public class NodeQueries {
     }
 
     private interface Question<T> {
-        Optional<T> ask(NodeClient client) throws NodeTroubleException;
+        Optional<T> ask(ObservedNode client);
     }
 }

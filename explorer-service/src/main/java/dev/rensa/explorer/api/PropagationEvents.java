@@ -1,10 +1,10 @@
 package dev.rensa.explorer.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -41,7 +41,7 @@ public final class PropagationEvents implements ObservationListener {
     public record TransactionSeenEvent(String node, String id, String state, long timeMillis) {}
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         Report report = now.reported();
         Report before = previous == null ? null : previous.reported();
         boolean told = now.events();

@@ -5,13 +5,13 @@ import dev.rensa.explorer.lab.LabOrders;
 import dev.rensa.explorer.lab.StoryBook;
 import dev.rensa.explorer.lab.StoryPlan;
 import dev.rensa.explorer.lab.StoryView;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.Administrative;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
@@ -90,12 +90,12 @@ public class StoryResource {
 
     private Genesis genesis() {
         for (NodeView node : directory.bestFirst()) {
-            NodeClient client = directory.client(node).orElse(null);
+            ObservedNode client = directory.client(node).orElse(null);
             try {
                 if (client != null) {
                     return client.genesis();
                 }
-            } catch (NodeTroubleException e) {
+            } catch (NodeUnavailableException e) {
                 // The next one is asked.
             }
         }

@@ -18,11 +18,10 @@ import dev.rensa.explorer.lab.RestLabNode;
 import dev.rensa.explorer.lab.StoryBook;
 import dev.rensa.explorer.link.LinkBook;
 import dev.rensa.explorer.observe.EventStreams;
-import dev.rensa.explorer.observe.HttpEventStream;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.observe.ObservationListener;
-import dev.rensa.explorer.observe.RestNodeClient;
+import dev.rensa.explorer.observe.RestObservedNode;
 import dev.rensa.explorer.passport.PassportBook;
 import dev.rensa.explorer.quorum.ValidatorBook;
 import dev.rensa.explorer.store.ExplorerDatabase;
@@ -39,6 +38,7 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
+import dev.rensa.service.node.HttpEventStream;
 import dev.rensa.service.node.NodeSources;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
@@ -284,7 +284,7 @@ class Wiring {
                         config.fallbackDnsNames().orElse(List.of()),
                         InetAddress::getAllByName),
                 directory,
-                url -> new RestNodeClient(url, config.connectTimeout(), config.answerTimeout()),
+                url -> new RestObservedNode(url, config.connectTimeout(), config.answerTimeout()),
                 url -> new EventStreams(
                         new HttpEventStream(http, url, "block,reorganisation", config.answerTimeout(), json),
                         config.passports() == 0

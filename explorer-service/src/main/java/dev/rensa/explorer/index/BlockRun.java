@@ -1,8 +1,8 @@
 package dev.rensa.explorer.index;
 
-import dev.rensa.explorer.observe.NodeClient;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,14 +21,14 @@ final class BlockRun {
     private final ExecutorService executor;
     private @Nullable Ahead ahead;
 
-    private record Ahead(NodeClient client, long height, Future<List<Block>> page) {}
+    private record Ahead(ObservedNode client, long height, Future<List<Block>> page) {}
 
     BlockRun(ExecutorService executor) {
         this.executor = executor;
     }
 
     /** The page that begins at a height, which may have been asked for already. */
-    List<Block> page(NodeClient client, long height) throws NodeTroubleException {
+    List<Block> page(ObservedNode client, long height) {
         Ahead asked = ahead;
         ahead = null;
         if (asked == null || !asked.client().url().equals(client.url()) || asked.height() != height) {
@@ -40,18 +40,18 @@ final class BlockRun {
         try {
             return asked.page().get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof NodeTroubleException trouble) {
+            if (e.getCause() instanceof NodeUnavailableException trouble) {
                 throw trouble;
             }
             throw new IllegalStateException("blocks could not be fetched", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeTroubleException("the explorer is stopping", e);
+            throw new NodeUnavailableException("the explorer is stopping", e);
         }
     }
 
     /** Prefetches the next page. */
-    void ask(NodeClient client, long height) {
+    void ask(ObservedNode client, long height) {
         ahead = new Ahead(client, height, executor.submit(() -> client.blocksFrom(height, PAGE_BLOCKS)));
     }
 }

@@ -2,17 +2,17 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.explorer.index.IndexProgress.State;
 import dev.rensa.explorer.observe.Head;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.BelowBaseException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class ChainIndexer {
         String trouble = "no node of the network can be reached";
         obstacle = null;
         for (NodeView node : candidates()) {
-            Optional<NodeClient> client = directory.client(node);
+            Optional<ObservedNode> client = directory.client(node);
             Report report = node.report().orElseThrow();
             if (client.isEmpty() || (obstacle != null && hasLessWork(report, cursor))) {
                 continue;
@@ -105,7 +105,7 @@ public final class ChainIndexer {
                 if (obstacle == null) {
                     obstacle = new Obstacle(report.head().height(), String.valueOf(e.getMessage()));
                 }
-            } catch (NodeTroubleException e) {
+            } catch (NodeUnavailableException e) {
                 // The next best node may answer what this one does not.
                 trouble = String.valueOf(e.getMessage());
             }
@@ -134,7 +134,7 @@ public final class ChainIndexer {
                 && report.head().work().compareTo(cursor.get().work()) < 0;
     }
 
-    private boolean follow(Report report, NodeClient client) throws NodeTroubleException {
+    private boolean follow(Report report, ObservedNode client) {
         Head head = report.head();
         if (!store.mayWrite() && !mayBuildAnew(report)) {
             tellFollowing(report);
@@ -163,7 +163,7 @@ public final class ChainIndexer {
             page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         }
         if (page.isEmpty() && keep < head.height()) {
-            throw new NodeTroubleException("node " + report.status().name() + " does not provide block " + (keep + 1)
+            throw new NodeUnavailableException("node " + report.status().name() + " does not provide block " + (keep + 1)
                     + ", although it says that its chain ends at " + head.height());
         }
         List<ConnectedBlock> batch = connect(page, keep, cursor);
@@ -255,7 +255,7 @@ public final class ChainIndexer {
      * The cursor of the node's network; an index of another network gives way to a new one. Empty if another explorer has
      * begun to write meanwhile.
      */
-    private Optional<IndexCursor> cursorFor(Report report, NodeClient client) throws NodeTroubleException {
+    private Optional<IndexCursor> cursorFor(Report report, ObservedNode client) {
         BlockHash network = report.network();
         Optional<IndexCursor> cursor = store.cursor();
         boolean fits = cursor.isPresent() && cursor.get().network().equals(network);
@@ -264,7 +264,7 @@ public final class ChainIndexer {
         }
         Genesis genesis = client.genesis();
         if (!genesis.networkHash().equals(network)) {
-            throw new NodeTroubleException(
+            throw new NodeUnavailableException(
                     "the genesis of " + client.url() + " does not hash to the network that it names: " + network);
         }
         if (!store.begin(genesis, rebuildWanted.get())) {
@@ -284,7 +284,7 @@ public final class ChainIndexer {
      * Returns the height of the last block that the index and the node share. Checks the index's tip first, which
      * nearly always matches, then uses binary search on the shared prefix.
      */
-    private long commonHeight(IndexCursor cursor, long headHeight, NodeClient client) throws NodeTroubleException {
+    private long commonHeight(IndexCursor cursor, long headHeight, ObservedNode client) {
         long highest = Math.min(cursor.height(), headHeight);
         if (isShared(highest, client)) {
             return highest;
@@ -310,7 +310,7 @@ public final class ChainIndexer {
         return shared;
     }
 
-    private boolean isShared(long height, NodeClient client) throws NodeTroubleException {
+    private boolean isShared(long height, ObservedNode client) {
         // Block 0 identifies the network, so it is always shared.
         return height == 0 || client.hashAt(height).equals(store.hashAt(height));
     }

@@ -4,7 +4,7 @@ import dev.rensa.explorer.lab.StoryView.Facts;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +170,7 @@ final class DoubleSpendStory {
             return new Outcome(steps.take(taken, before), null);
         } catch (StoryFailedException e) {
             return new Outcome(before, String.valueOf(e.getMessage()));
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             return new Outcome(before, "A node did not answer: " + e.getMessage());
         } catch (NodeRefusalException e) {
             return new Outcome(before, "A node refused: " + e.getMessage());

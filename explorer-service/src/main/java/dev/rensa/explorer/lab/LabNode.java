@@ -6,7 +6,6 @@ import dev.rensa.protocol.api.MineRequest;
 import dev.rensa.protocol.api.MinedView;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
 import java.util.Optional;
 
 /**
@@ -15,28 +14,28 @@ import java.util.Optional;
  */
 public interface LabNode extends AutoCloseable {
 
-    LabView lab() throws NodeTroubleException, NodeRefusalException;
+    LabView lab() throws NodeRefusalException;
 
-    LabView disturb(LinkFaultRequest fault) throws NodeTroubleException, NodeRefusalException;
+    LabView disturb(LinkFaultRequest fault) throws NodeRefusalException;
 
-    LabView heal(String nodeKey) throws NodeTroubleException, NodeRefusalException;
+    LabView heal(String nodeKey) throws NodeRefusalException;
 
-    LabView healAll() throws NodeTroubleException, NodeRefusalException;
+    LabView healAll() throws NodeRefusalException;
 
     /** Lets its validator lie, or ends that. */
-    LabView behave(ValidatorBehaviour behaviour) throws NodeTroubleException, NodeRefusalException;
+    LabView behave(ValidatorBehaviour behaviour) throws NodeRefusalException;
 
-    void startMining() throws NodeTroubleException, NodeRefusalException;
+    void startMining() throws NodeRefusalException;
 
     /**
      * Stops the miner.
      *
      * @param forSeconds after what time it goes on by itself; never if empty
      */
-    void stopMining(Optional<Long> forSeconds) throws NodeTroubleException, NodeRefusalException;
+    void stopMining(Optional<Long> forSeconds) throws NodeRefusalException;
 
     /** Mines at once; takes as long as the blocks take, two minutes at most. */
-    MinedView mine(MineRequest wish) throws NodeTroubleException, NodeRefusalException;
+    MinedView mine(MineRequest wish) throws NodeRefusalException;
 
     /** Frees the connections; later calls fail. */
     @Override

@@ -5,7 +5,7 @@ import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +36,7 @@ public final class LabOrders {
     @FunctionalInterface
     public interface Order {
 
-        void give(LabNode node) throws NodeTroubleException, NodeRefusalException;
+        void give(LabNode node) throws NodeRefusalException;
     }
 
     /**
@@ -153,7 +153,7 @@ public final class LabOrders {
             return new OrderReport(node.identity(), nameOf(node), true, null, null);
         } catch (NodeRefusalException e) {
             return failed(node, e.problem().code(), String.valueOf(e.problem().detail()));
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             return failed(node, "no-answer", String.valueOf(e.getMessage()));
         }
     }

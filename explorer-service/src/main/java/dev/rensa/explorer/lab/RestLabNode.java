@@ -10,14 +10,9 @@ import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
 import jakarta.ws.rs.client.ClientRequestFilter;
-import java.io.Closeable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** A node's lab over HTTP, through the contract that the node itself implements. Safe for use by many threads. */
@@ -33,7 +28,7 @@ public final class RestLabNode implements LabNode {
     /**
      * Sends no key. These calls are public, and another server at a node's address must not learn the key from them.
      */
-    private final NodeApi asking;
+    private final NodeApi publicApi;
 
     private final NodeApi api;
     private final NodeApi miningApi;
@@ -50,60 +45,54 @@ public final class RestLabNode implements LabNode {
         this.miningCalls = new NodeCalls(url, MINING);
         ClientRequestFilter bringKey =
                 request -> adminKey.ifPresent(key -> request.getHeaders().putSingle(NodeApi.ADMIN_KEY_HEADER, key));
-        this.asking = calls.client(connectTimeout).build(NodeApi.class);
+        this.publicApi = calls.client(connectTimeout).build(NodeApi.class);
         this.api = calls.client(connectTimeout).register(bringKey).build(NodeApi.class);
         this.miningApi = miningCalls.client(connectTimeout).register(bringKey).build(NodeApi.class);
         this.validatorApi = calls.client(connectTimeout).register(bringKey).build(LabValidatorApi.class);
     }
 
     @Override
-    public LabView lab() throws NodeTroubleException, NodeRefusalException {
-        return calls.order(asking::lab);
+    public LabView lab() throws NodeRefusalException {
+        return calls.command(publicApi::lab);
     }
 
     @Override
-    public LabView disturb(LinkFaultRequest fault) throws NodeTroubleException, NodeRefusalException {
+    public LabView disturb(LinkFaultRequest fault) throws NodeRefusalException {
         return calls.await(() -> api.disturbLinks(fault));
     }
 
     @Override
-    public LabView heal(String nodeKey) throws NodeTroubleException, NodeRefusalException {
+    public LabView heal(String nodeKey) throws NodeRefusalException {
         return calls.await(() -> api.healLink(nodeKey));
     }
 
     @Override
-    public LabView healAll() throws NodeTroubleException, NodeRefusalException {
+    public LabView healAll() throws NodeRefusalException {
         return calls.await(api::healLinks);
     }
 
     @Override
-    public LabView behave(ValidatorBehaviour behaviour) throws NodeTroubleException, NodeRefusalException {
+    public LabView behave(ValidatorBehaviour behaviour) throws NodeRefusalException {
         return calls.await(() -> validatorApi.behave(new BehaviourRequest(behaviour.word())));
     }
 
     @Override
-    public void startMining() throws NodeTroubleException, NodeRefusalException {
-        calls.order(api::startMining);
+    public void startMining() throws NodeRefusalException {
+        calls.command(api::startMining);
     }
 
     @Override
-    public void stopMining(Optional<Long> forSeconds) throws NodeTroubleException, NodeRefusalException {
-        calls.order(() -> api.stopMining(forSeconds.orElse(null)));
+    public void stopMining(Optional<Long> forSeconds) throws NodeRefusalException {
+        calls.command(() -> api.stopMining(forSeconds.orElse(null)));
     }
 
     @Override
-    public MinedView mine(MineRequest wish) throws NodeTroubleException, NodeRefusalException {
+    public MinedView mine(MineRequest wish) throws NodeRefusalException {
         return miningCalls.await(() -> miningApi.mine(wish));
     }
 
     @Override
     public void close() {
-        for (Object each : List.of(asking, api, miningApi, validatorApi)) {
-            try {
-                ((Closeable) each).close();
-            } catch (IOException e) {
-                throw new UncheckedIOException("the client of " + url + " could not be closed", e);
-            }
-        }
+calls.close(publicApi, api, miningApi, validatorApi);
     }
 }

@@ -1,9 +1,9 @@
 package dev.rensa.explorer.lab;
 
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.explorer.observe.ObservedNode;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,14 +37,14 @@ final class Stage {
         this.directory = directory;
     }
 
-    NodeClient client(NodeView node) throws NodeTroubleException {
+    ObservedNode client(NodeView node) {
         return directory
                 .client(node)
-                .orElseThrow(() -> new NodeTroubleException("node " + LabOrders.nameOf(node) + " is gone"));
+                .orElseThrow(() -> new NodeUnavailableException("node " + LabOrders.nameOf(node) + " is gone"));
     }
 
     /** Pauses running miners and extends existing pauses. */
-    void restMiners() throws StoryFailedException, NodeTroubleException {
+    void restMiners() throws StoryFailedException {
         List<NodeView> running = new ArrayList<>();
         for (NodeView node : plan.everybody()) {
             if (client(node).status().mining().running()) {

@@ -8,7 +8,7 @@ import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ final class StorySteps {
 
     /** Takes a step; returns what is known after it. */
     Facts take(DoubleSpendStory.Step step, Facts facts)
-            throws StoryFailedException, NodeTroubleException, NodeRefusalException, InterruptedException {
+            throws StoryFailedException, NodeRefusalException, InterruptedException {
         if (step == DoubleSpendStory.Step.HEAL) {
             return heal(facts);
         }
@@ -71,7 +71,7 @@ final class StorySteps {
     }
 
     private Facts fund(Facts facts)
-            throws StoryFailedException, NodeTroubleException, NodeRefusalException, InterruptedException {
+            throws StoryFailedException, NodeRefusalException, InterruptedException {
         for (int i = 0; i < FUNDING_TRIES; i++) {
             MinedBlockView block = mineOne();
             long amount = accounts.amountAt(block.height());
@@ -87,18 +87,18 @@ final class StorySteps {
                 + " connected, and does a miner run that this lab does not know?");
     }
 
-    private MinedBlockView mineOne() throws NodeTroubleException, NodeRefusalException {
+    private MinedBlockView mineOne() throws NodeRefusalException {
         NodeView attacker = plan.attackers().getFirst();
         List<MinedBlockView> blocks = orders.node(attacker)
                 .mine(new MineRequest(accounts.attackerAddress(), 1))
                 .blocks();
         if (blocks == null || blocks.isEmpty()) {
-            throw new NodeTroubleException("node " + LabOrders.nameOf(attacker) + " says that it mined no block");
+            throw new NodeUnavailableException("node " + LabOrders.nameOf(attacker) + " says that it mined no block");
         }
         return blocks.getFirst();
     }
 
-    private boolean becomesEverybodys(MinedBlockView block) throws InterruptedException, NodeTroubleException {
+    private boolean becomesEverybodys(MinedBlockView block) throws InterruptedException {
         return eventually(SPREADING, () -> {
             for (NodeView node : plan.everybody()) {
                 if (stage.client(node)
@@ -112,7 +112,7 @@ final class StorySteps {
         });
     }
 
-    private Facts pay(Facts facts) throws NodeTroubleException, NodeRefusalException {
+    private Facts pay(Facts facts) throws NodeRefusalException {
         long amount = Objects.requireNonNull(facts.amount(), "funded before");
         Transaction payment = accounts.payment(amount);
         Transaction doubleSpend = accounts.doubleSpend(amount);
@@ -121,7 +121,7 @@ final class StorySteps {
         return facts.paid(payment.id().toHex(), doubleSpend.id().toHex());
     }
 
-    private Facts mine(Facts facts) throws StoryFailedException, NodeTroubleException {
+    private Facts mine(Facts facts) throws StoryFailedException {
         Map<NodeView, LabOrders.Order> both = new LinkedHashMap<>();
         both.put(plan.honest().getFirst(), it -> it.mine(new MineRequest(null, plan.confirmations())));
         both.put(plan.attackers().getFirst(), it -> it.mine(new MineRequest(null, plan.attackerBlocks())));
@@ -135,7 +135,7 @@ final class StorySteps {
                 .orElse(0L));
     }
 
-    private Facts heal(Facts facts) throws StoryFailedException, NodeTroubleException, InterruptedException {
+    private Facts heal(Facts facts) throws StoryFailedException, InterruptedException {
         stage.heal();
         if (!eventually(AGREEING, () -> tips().size() == 1)) {
             throw new StoryFailedException(
@@ -151,7 +151,7 @@ final class StorySteps {
         return facts.ended(paid ? "payment" : "double-spend", tips().iterator().next());
     }
 
-    private Set<String> tips() throws NodeTroubleException {
+    private Set<String> tips() {
         Set<String> tips = new HashSet<>();
         for (NodeView node : plan.everybody()) {
             tips.add(stage.client(node).status().tip());
@@ -159,21 +159,21 @@ final class StorySteps {
         return tips;
     }
 
-    private boolean isMined(NodeView node, String id) throws NodeTroubleException {
+    private boolean isMined(NodeView node, String id) {
         return transaction(node, id).filter(it -> it.state().equals("mined")).isPresent();
     }
 
-    private Optional<TransactionView> transaction(NodeView node, String id) throws NodeTroubleException {
+    private Optional<TransactionView> transaction(NodeView node, String id) {
         return stage.client(node).transaction(TransactionId.fromHex(id));
     }
 
     @FunctionalInterface
     private interface Condition {
-        boolean holds() throws NodeTroubleException;
+        boolean holds();
     }
 
     /** Polls repeatedly, and retries a node that does not respond. */
-    private boolean eventually(Duration bound, Condition condition) throws InterruptedException, NodeTroubleException {
+    private boolean eventually(Duration bound, Condition condition) throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();
         while (true) {
             boolean late = System.nanoTime() - deadline > 0;
@@ -181,7 +181,7 @@ final class StorySteps {
                 if (condition.holds()) {
                     return true;
                 }
-            } catch (NodeTroubleException e) {
+            } catch (NodeUnavailableException e) {
                 if (late) {
                     throw e;
                 }

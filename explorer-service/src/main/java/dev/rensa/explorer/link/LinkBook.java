@@ -1,10 +1,10 @@
 package dev.rensa.explorer.link;
 
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.PeersView.PeerView;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class LinkBook implements ObservationListener {
     }
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         String key = now.identity();
         Told told = byNode.get(key);
         long millis = clock.getAsLong();
@@ -65,7 +65,7 @@ public final class LinkBook implements ObservationListener {
                                     .map(peer -> Link.between(key, peer.nodeKey(), peer.latencyMillis()))
                                     .toList(),
                             names(peers)));
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             // Its next status says whether it still answers.
             byNode.put(
                     key,

@@ -3,7 +3,7 @@ package dev.rensa.explorer.observe;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +17,9 @@ final class BlockPages {
      * Decodes consecutive blocks.
      *
      * @param fromHeight height that the first one must have
-     * @throws NodeTroubleException if they are malformed, do not link, or bear other transactions than their headers say
+     * @throws NodeUnavailableException if they are malformed, do not link, or bear other transactions than their headers say
      */
-    static List<Block> decode(byte[] packed, long fromHeight, URI node) throws NodeTroubleException {
+    static List<Block> decode(byte[] packed, long fromHeight, URI node) {
         List<Block> blocks = new ArrayList<>();
         try {
             ByteReader reader = new ByteReader(packed);
@@ -28,16 +28,16 @@ final class BlockPages {
                 boolean links = blocks.isEmpty()
                         || block.header().parent().equals(blocks.getLast().hash());
                 if (block.height() != fromHeight + blocks.size() || !links) {
-                    throw new NodeTroubleException("the blocks that " + node + " sent do not form a chain");
+                    throw new NodeUnavailableException("the blocks that " + node + " sent do not form a chain");
                 }
                 if (!block.computedRoot().equals(block.header().transactionsRoot())) {
-                    throw new NodeTroubleException("the node at " + node + " sent block " + block.hash()
+                    throw new NodeUnavailableException("the node at " + node + " sent block " + block.hash()
                             + " with transactions that do not match its header");
                 }
                 blocks.add(block);
             }
         } catch (MalformedException e) {
-            throw new NodeTroubleException("the blocks that " + node + " sent cannot be read: " + e.getMessage(), e);
+            throw new NodeUnavailableException("the blocks that " + node + " sent cannot be read: " + e.getMessage(), e);
         }
         return blocks;
     }

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.observe;
 
+import dev.rensa.service.node.NodeEventStream;
 import java.util.Optional;
 
 /**
@@ -8,4 +9,4 @@ import java.util.Optional;
  * @param chain blocks and reorganisations
  * @param transactions absent if not needed; a node without listeners does not create these events
  */
-public record EventStreams(EventStream chain, Optional<EventStream> transactions) {}
+public record EventStreams(NodeEventStream chain, Optional<NodeEventStream> transactions) {}

@@ -40,7 +40,7 @@ public final class NodeDirectory {
     private @Nullable BlockHash network;
     private long networkSeenMillis;
 
-    private record Entry(NodeView view, NodeClient client) {}
+    private record Entry(NodeView view, ObservedNode client) {}
 
     /**
      * An empty directory.
@@ -59,7 +59,7 @@ public final class NodeDirectory {
      *
      * @return how the same node was seen before, wherever that was; empty if it was not, or another address is its own
      */
-    synchronized Optional<NodeView> record(NodeView view, NodeClient client) {
+    synchronized Optional<NodeView> record(NodeView view, ObservedNode client) {
         String identity = view.identity();
         if (view.reported() != null) {
             byIdentity.remove(view.url().toString());
@@ -88,7 +88,7 @@ public final class NodeDirectory {
     }
 
     /** Lists a reachable node at the view's address, if it is listed at {@code from} now. */
-    synchronized void move(URI from, NodeView view, NodeClient client) {
+    synchronized void move(URI from, NodeView view, ObservedNode client) {
         Entry known = byIdentity.get(view.identity());
         if (known != null && known.view().url().equals(from) && known.view().reachable() && view.reachable()) {
             byIdentity.put(
@@ -172,7 +172,7 @@ public final class NodeDirectory {
     }
 
     /** The client of a node by its identity. */
-    public synchronized Optional<NodeClient> client(NodeView view) {
+    public synchronized Optional<ObservedNode> client(NodeView view) {
         return Optional.ofNullable(byIdentity.get(view.identity())).map(Entry::client);
     }
 

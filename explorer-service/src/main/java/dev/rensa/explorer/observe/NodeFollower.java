@@ -9,7 +9,7 @@ import dev.rensa.protocol.api.NodeEvent.Reorganisation;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.api.NodeEvent.ValidatorChanged;
 import dev.rensa.service.node.NodeSources.Contact;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 final class NodeFollower implements AutoCloseable {
 
-    private final NodeClient client;
+    private final ObservedNode client;
     private final StreamReader chainEvents;
     private final List<StreamReader> streams;
     private final NodeDirectory directory;
@@ -42,7 +42,7 @@ final class NodeFollower implements AutoCloseable {
     private volatile Contact lastContact = Contact.NOT_ASKED;
 
     NodeFollower(
-            NodeClient client,
+            ObservedNode client,
             EventStreams eventStreams,
             NodeDirectory directory,
             ObservationListener listener,
@@ -138,7 +138,7 @@ final class NodeFollower implements AutoCloseable {
             long first = known ? previous.firstSeenMillis() : askedMillis;
             return new NodeView(
                     url(), report, true, null, first, clock.getAsLong(), latencyMillis, offset, chainEvents.isOpen());
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             return previous.lost(e.getMessage() == null ? "it does not answer" : e.getMessage());
         }
     }

@@ -17,7 +17,7 @@ public interface ObservationListener {
      *
      * @param previous how the same node was seen before, at whatever address; absent at the first contact
      */
-    default void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {}
+    default void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {}
 
     /** A node answered before and does not any more. */
     default void lost(NodeView node) {}
@@ -35,7 +35,7 @@ public interface ObservationListener {
     static ObservationListener all(List<ObservationListener> listeners) {
         return new ObservationListener() {
             @Override
-            public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+            public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
                 listeners.forEach(listener -> listener.seen(now, previous, client));
             }
 

@@ -6,7 +6,7 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.work.Work;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.math.BigInteger;
 
 /** Checks the form of what nodes say, so that later code never meets a malformed hash. */
@@ -21,7 +21,7 @@ public final class ReportReader {
     private ReportReader() {}
 
     /** A status with its hashes, key, prefix and work read. */
-    static Report read(StatusView status) throws NodeTroubleException {
+    static Report read(StatusView status) {
         try {
             Address _ = new Address(status.addressPrefix(), PublicKey.fromHex(status.nodeKey()));
             if (status.height() < 0 || status.coinSymbol() == null || status.name() == null) {
@@ -39,7 +39,7 @@ public final class ReportReader {
                     BlockHash.fromHex(status.tip()), status.height(), work(status.work()), status.tipTimestampMillis());
             return new Report(status, BlockHash.fromHex(status.networkHash()), head);
         } catch (IllegalArgumentException | NullPointerException e) {
-            throw new NodeTroubleException("its status is malformed: " + e.getMessage(), e);
+            throw new NodeUnavailableException("its status is malformed: " + e.getMessage(), e);
         }
     }
 

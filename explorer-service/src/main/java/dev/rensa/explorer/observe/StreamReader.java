@@ -1,6 +1,7 @@
 package dev.rensa.explorer.observe;
 
 import dev.rensa.protocol.api.NodeEvent;
+import dev.rensa.service.node.NodeEventStream;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ final class StreamReader {
     /** Delay before reconnecting. It is short, because resuming from the last position is cheap. */
     static final long RETRY_MILLIS = 1_000;
 
-    private final EventStream stream;
+    private final NodeEventStream stream;
     private final String name;
     private final Consumer<NodeEvent> events;
 
@@ -19,7 +20,7 @@ final class StreamReader {
     private volatile long triedMillis = -RETRY_MILLIS;
     private volatile @Nullable Thread thread;
 
-    StreamReader(EventStream stream, String name, Consumer<NodeEvent> events) {
+    StreamReader(NodeEventStream stream, String name, Consumer<NodeEvent> events) {
         this.stream = stream;
         this.name = name;
         this.events = events;

@@ -1,11 +1,11 @@
 package dev.rensa.explorer.quorum;
 
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +32,7 @@ public final class ValidatorBook implements ObservationListener {
     }
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         boolean votes = now.report()
                 .filter(report -> StatusView.QUORUM.equals(report.status().consensus()))
                 .isPresent();
@@ -47,7 +47,7 @@ public final class ValidatorBook implements ObservationListener {
         }
         try {
             byNode.put(key, new Told(millis, client.validators().filter(ValidatorReportCheck::isSound)));
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             // Its next status says whether it still answers.
             byNode.put(key, new Told(millis, told == null ? Optional.empty() : told.view()));
         }

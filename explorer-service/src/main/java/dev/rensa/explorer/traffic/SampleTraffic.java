@@ -1,13 +1,13 @@
 package dev.rensa.explorer.traffic;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,7 +77,7 @@ public final class SampleTraffic {
     }
 
     private void send(Genesis genesis) {
-        List<NodeClient> nodes = directory.reachable().stream()
+        List<ObservedNode> nodes = directory.reachable().stream()
                 .flatMap(node -> directory.client(node).stream())
                 .toList();
         String failure = nodes.isEmpty() ? "No node answers." : null;
@@ -86,7 +86,7 @@ public final class SampleTraffic {
                 // An account keeps to one node, because that node knows its pending nonces first.
                 fund(genesis, SHOPS.get(i), nodes.getFirst());
                 spend(genesis, i, nodes.get(i % nodes.size()));
-            } catch (NodeTroubleException | NodeRefusalException e) {
+            } catch (NodeUnavailableException | NodeRefusalException e) {
                 LOG.debug("A sample payment failed", e);
                 failure = e.getMessage();
             }
@@ -94,8 +94,8 @@ public final class SampleTraffic {
         problem = failure;
     }
 
-    private static void fund(Genesis genesis, SampleAccount shop, NodeClient node)
-            throws NodeTroubleException, NodeRefusalException {
+    private static void fund(Genesis genesis, SampleAccount shop, ObservedNode node)
+            throws NodeRefusalException {
         String address = shop.address(genesis);
         // A pending balance excludes incoming payments. The mempool is read first, because a block may arrive.
         boolean underWay = node.mempoolOf(SampleAccount.FAUCET.address(genesis)).transactions().stream()
@@ -106,7 +106,7 @@ public final class SampleTraffic {
         }
     }
 
-    private void spend(Genesis genesis, int index, NodeClient node) throws NodeTroubleException, NodeRefusalException {
+    private void spend(Genesis genesis, int index, ObservedNode node) throws NodeRefusalException {
         SampleAccount shop = SHOPS.get(index);
         AccountView account = node.account(shop.address(genesis));
         if (Math.min(account.balance(), account.pendingBalance()) < LOW_BALANCE.mon()) {

@@ -1,9 +1,8 @@
 package dev.rensa.explorer.tree;
 
 import dev.rensa.explorer.observe.Head;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeView.Report;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.explorer.observe.ObservedNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,8 +39,7 @@ final class DeepForks {
     }
 
     /** Looks where a node's chain leaves the best one, unless the tree shows that or it was looked for a moment ago. */
-    void look(Report own, NodeClient client, Report best, NodeClient bestClient, TreeSnapshot tree)
-            throws NodeTroubleException {
+    void look(Report own, ObservedNode client, Report best, ObservedNode bestClient, TreeSnapshot tree) {
         String key = own.status().nodeKey();
         if (tree.lastCommon(best.head().hash(), own.head().hash()).isPresent()) {
             commons.remove(key);
@@ -66,7 +64,7 @@ final class DeepForks {
         }
     }
 
-    private static Optional<Head> find(NodeClient client, NodeClient best, long height) throws NodeTroubleException {
+    private static Optional<Head> find(ObservedNode client, ObservedNode best, long height) {
         if (isShared(height, client, best)) {
             return Optional.empty();
         }
@@ -84,7 +82,7 @@ final class DeepForks {
         return client.headAt(shared);
     }
 
-    private static boolean isShared(long height, NodeClient one, NodeClient other) throws NodeTroubleException {
+    private static boolean isShared(long height, ObservedNode one, ObservedNode other) {
         return one.hashAt(height).equals(other.hashAt(height));
     }
 }

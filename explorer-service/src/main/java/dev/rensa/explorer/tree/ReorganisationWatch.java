@@ -1,10 +1,10 @@
 package dev.rensa.explorer.tree;
 
 import dev.rensa.explorer.observe.Head;
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.LinkedHashSet;
@@ -66,7 +66,7 @@ public final class ReorganisationWatch implements ObservationListener {
     }
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         Report after = now.reported();
         Report before = previous == null ? null : previous.reported();
         if (after == null || before == null || now.events() || !after.network().equals(before.network())) {

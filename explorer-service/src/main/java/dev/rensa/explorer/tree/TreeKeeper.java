@@ -1,10 +1,10 @@
 package dev.rensa.explorer.tree;
 
-import dev.rensa.explorer.observe.NodeClient;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.observe.ObservationListener;
+import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.explorer.observe.ReportReader;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.ForksView.ForkView;
@@ -13,7 +13,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.node.BelowBaseException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ public final class TreeKeeper implements ObservationListener {
     }
 
     @Override
-    public void seen(NodeView now, @Nullable NodeView previous, NodeClient client) {
+    public void seen(NodeView now, @Nullable NodeView previous, ObservedNode client) {
         Report report = now.reported();
         if (report == null || !followNetwork(report)) {
             return;
@@ -88,7 +88,7 @@ public final class TreeKeeper implements ObservationListener {
             walk(report, report.head().hash(), report.head().work(), client);
             askForks(report, client);
             lookDeeper(report, client);
-        } catch (NodeTroubleException e) {
+        } catch (NodeUnavailableException e) {
             // Its next status begins the walk again.
         }
         if (isArrival(now, previous, report)) {
@@ -222,7 +222,7 @@ public final class TreeKeeper implements ObservationListener {
      * Walks from a tip to the end of the window and fetches missing blocks. Walks run one at a time, because nodes
      * share most blocks. A walk that waits too long is retried at the next status.
      */
-    private void walk(Report report, BlockHash tip, Work tipWork, NodeClient client) throws NodeTroubleException {
+    private void walk(Report report, BlockHash tip, Work tipWork, ObservedNode client) {
         if (!takeTurn()) {
             return;
         }
@@ -276,16 +276,16 @@ public final class TreeKeeper implements ObservationListener {
         }
     }
 
-    private static Work workBefore(Block block, Work work) throws NodeTroubleException {
+    private static Work workBefore(Block block, Work work) {
         try {
             return new Work(
                     work.value().subtract(Work.ofTarget(block.header().target()).value()));
         } catch (IllegalArgumentException e) {
-            throw new NodeTroubleException("it claims less work than its tip alone has", e);
+            throw new NodeUnavailableException("it claims less work than its tip alone has", e);
         }
     }
 
-    private void askForks(Report report, NodeClient client) throws NodeTroubleException {
+    private void askForks(Report report, ObservedNode client) {
         long now = clock.getAsLong();
         String key = report.status().nodeKey();
         if (now - forksAskedMillis.getOrDefault(key, 0L) < FORKS_EVERY_MILLIS) {
@@ -302,7 +302,7 @@ public final class TreeKeeper implements ObservationListener {
                     walk(report, tip, ReportReader.work(fork.work()), client);
                 }
             } catch (IllegalArgumentException e) {
-                throw new NodeTroubleException("a fork that it reports is malformed: " + e.getMessage(), e);
+                throw new NodeUnavailableException("a fork that it reports is malformed: " + e.getMessage(), e);
             }
         }
     }
@@ -319,9 +319,9 @@ public final class TreeKeeper implements ObservationListener {
                 Map.of());
     }
 
-    private void lookDeeper(Report report, NodeClient client) throws NodeTroubleException {
+    private void lookDeeper(Report report, ObservedNode client) {
         Optional<NodeView> best = directory.bestFirst().stream().findFirst();
-        Optional<NodeClient> bestClient = best.flatMap(directory::client);
+        Optional<ObservedNode> bestClient = best.flatMap(directory::client);
         if (best.isPresent() && bestClient.isPresent()) {
             deepForks.look(report, client, best.get().report().orElseThrow(), bestClient.get(), snapshot());
         }

@@ -11,10 +11,10 @@ import static org.hamcrest.Matchers.equalTo;
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.JoinedNetwork;
-import dev.rensa.explorer.observe.RestNodeClient;
+import dev.rensa.explorer.observe.RestObservedNode;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.node.BelowBaseException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -64,8 +64,8 @@ class JoinedNodeTest {
     }
 
     @Test
-    void shouldNotTakeTheBaseOfANodeForTheEndOfItsChain() throws NodeTroubleException {
-        try (RestNodeClient joined = client(config.nodes().orElseThrow().getFirst())) {
+    void shouldNotTakeTheBaseOfANodeForTheEndOfItsChain() {
+        try (RestObservedNode joined = client(config.nodes().orElseThrow().getFirst())) {
             BlockHash old = JoinedNetwork.CHAIN.at(JoinedNetwork.BASE).hash();
 
             assertThatThrownBy(() -> joined.blocksFrom(1, 10)).isInstanceOf(BelowBaseException.class);
@@ -88,18 +88,18 @@ class JoinedNodeTest {
             exchange.close();
         });
         proxy.start();
-        try (RestNodeClient client =
+        try (RestObservedNode client =
                 client(URI.create("http://127.0.0.1:" + proxy.getAddress().getPort()))) {
             assertThatThrownBy(() -> client.block(UNKNOWN))
-                    .isInstanceOf(NodeTroubleException.class)
+                    .isInstanceOf(NodeUnavailableException.class)
                     .hasMessageContaining("is it a node?");
-            assertThatThrownBy(() -> client.blocksFrom(1, 10)).isInstanceOf(NodeTroubleException.class);
+            assertThatThrownBy(() -> client.blocksFrom(1, 10)).isInstanceOf(NodeUnavailableException.class);
         } finally {
             proxy.stop(0);
         }
     }
 
-    private static RestNodeClient client(URI url) {
-        return new RestNodeClient(url, Duration.ofSeconds(5), Duration.ofSeconds(5));
+    private static RestObservedNode client(URI url) {
+        return new RestObservedNode(url, Duration.ofSeconds(5), Duration.ofSeconds(5));
     }
 }

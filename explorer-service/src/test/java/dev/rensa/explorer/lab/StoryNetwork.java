@@ -18,7 +18,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeRefusalException;
-import dev.rensa.service.node.NodeTroubleException;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -187,13 +187,13 @@ final class StoryNetwork {
         }
 
         @Override
-        public MinedView mine(MineRequest wish) throws NodeTroubleException {
+        public MinedView mine(MineRequest wish) {
             askedToMine = true;
             try {
                 mayMine.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new NodeTroubleException("interrupted", e);
+                throw new NodeUnavailableException("interrupted", e);
             }
             return StoryNetwork.this.mine(node, wish);
         }

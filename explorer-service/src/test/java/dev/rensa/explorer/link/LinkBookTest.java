@@ -8,7 +8,6 @@ import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.protocol.api.PeersView;
-import dev.rensa.service.node.NodeTroubleException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ class LinkBookTest {
     private final LinkBook book = new LinkBook(clock::get);
 
     @Test
-    void shouldTellEachConnectionOnceWhicheverNodeTellsOfIt() throws NodeTroubleException {
+    void shouldTellEachConnectionOnceWhicheverNodeTellsOfIt() {
         answers(1);
         answers(2);
 
@@ -31,7 +30,7 @@ class LinkBookTest {
     }
 
     @Test
-    void shouldAskANodeOnlyNowAndThen() throws NodeTroubleException {
+    void shouldAskANodeOnlyNowAndThen() {
         answers(1);
         clock.addAndGet(4_999);
         answers(1);
@@ -44,16 +43,16 @@ class LinkBookTest {
     }
 
     @Test
-    void shouldForgetTheConnectionsOfANodeThatIsLost() throws NodeTroubleException {
+    void shouldForgetTheConnectionsOfANodeThatIsLost() {
         book.lost(answers(1));
 
         assertThat(book.links()).isEmpty();
     }
 
-    private NodeView answers(int number) throws NodeTroubleException {
+    private NodeView answers(int number) {
         FakeNode node = new FakeNode(number, CHAIN) {
             @Override
-            public PeersView peers() throws NodeTroubleException {
+            public PeersView peers() {
                 asked.incrementAndGet();
                 return super.peers();
             }

@@ -6,7 +6,6 @@ import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.service.node.NodeTroubleException;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class NodeDirectoryTest {
     private final NodeDirectory directory = new NodeDirectory(clock::get, null);
 
     @Test
-    void shouldCountANodeOnceThatAnswersAtTwoAddresses() throws NodeTroubleException {
+    void shouldCountANodeOnceThatAnswersAtTwoAddresses() {
         FakeNode node = node(1);
 
         seen(node, HERE);
@@ -31,7 +30,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldFollowANodeToItsNewAddress() throws NodeTroubleException {
+    void shouldFollowANodeToItsNewAddress() {
         FakeNode node = node(1);
         seen(node, HERE);
 
@@ -44,7 +43,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldKnowANodeSinceItWasMetFirst() throws NodeTroubleException {
+    void shouldKnowANodeSinceItWasMetFirst() {
         FakeNode node = node(1);
         seen(node, HERE);
         NodeView met = directory.views().getFirst();
@@ -59,7 +58,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldNoticeThatAnotherNodeAnswersAtAnAddress() throws NodeTroubleException {
+    void shouldNoticeThatAnotherNodeAnswersAtAnAddress() {
         seen(node(1), HERE);
         seen(node(2), HERE);
 
@@ -68,7 +67,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldShowAnAddressThatNeverAnsweredUntilItDoes() throws NodeTroubleException {
+    void shouldShowAnAddressThatNeverAnsweredUntilItDoes() {
         directory.record(NodeView.unknown(HERE, "no connection"), node(1));
         assertThat(directory.views().getFirst().identity()).isEqualTo(HERE.toString());
 
@@ -77,7 +76,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldStayWithItsNetworkWhileItIsRestarted() throws NodeTroubleException {
+    void shouldStayWithItsNetworkWhileItIsRestarted() {
         Genesis other = TestNetwork.genesis("Another network");
         FakeNode ours = node(1);
         seen(ours, HERE);
@@ -92,7 +91,7 @@ class NodeDirectoryTest {
     }
 
     @Test
-    void shouldForgetAfterAnHourANodeThatIsGone() throws NodeTroubleException {
+    void shouldForgetAfterAnHourANodeThatIsGone() {
         FakeNode gone = node(1);
         seen(gone, HERE);
         directory.release(HERE, "no longer listed");
@@ -113,7 +112,7 @@ class NodeDirectoryTest {
         assertThat(directory.views()).hasSize(NodeDirectory.MAX_NODES);
     }
 
-    private void seen(FakeNode node, URI url) throws NodeTroubleException {
+    private void seen(FakeNode node, URI url) {
         long now = clock.get();
         directory.record(
                 new NodeView(url, ReportReader.read(node.status()), true, null, now, now, 1.5, 0, false), node);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.service.node.NodeEventStream;
 import dev.rensa.service.node.NodeSources;
-import dev.rensa.service.node.NodeTroubleException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -26,7 +26,7 @@ class NodeWatchTest {
     private static final String NEW = "10.0.0.2";
     private static final String SEED = "10.96.0.7";
 
-    private static final EventStream SILENT = (_, _) -> {
+    private static final NodeEventStream SILENT = (_, _) -> {
         throw new IOException("this node sends no events");
     };
 
@@ -43,7 +43,7 @@ class NodeWatchTest {
             _ -> new EventStreams(SILENT, Optional.empty()),
             new ObservationListener() {
                 @Override
-                public void seen(NodeView node, @Nullable NodeView before, NodeClient client) {
+                public void seen(NodeView node, @Nullable NodeView before, ObservedNode client) {
                     seenAt.add(node.url().getHost());
                 }
             },
@@ -105,7 +105,7 @@ class NodeWatchTest {
             }
 
             @Override
-            public StatusView status() throws NodeTroubleException {
+            public StatusView status() {
                 if (address.getHost().equals(OLD)) {
                     duringTimeout.run();
                     this.stop();

@@ -10,7 +10,6 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.service.node.NodeTroubleException;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -47,7 +46,7 @@ class SampleTrafficTest {
         }
 
         @Override
-        public AccountView account(String address) throws NodeTroubleException {
+        public AccountView account(String address) {
             int waiting = mempoolOf(address).transactions().size();
             return new AccountView(
                     address, 0, 0, 0, waiting, waiting, 0, GENESIS.networkHash().toHex());

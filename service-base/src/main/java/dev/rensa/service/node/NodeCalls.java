@@ -9,6 +9,8 @@ import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.ext.ContextResolver;
+import java.io.Closeable;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -19,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeCalls {
 
     private static final int NOT_FOUND = 404;
+private static final Logger LOG = Logger.getLogger(NodeCalls.class);
 
     /** A newer node may send more fields than this service knows. */
     private static final ObjectMapper LENIENT = JsonMapper.builder()
@@ -57,28 +61,28 @@ public final class NodeCalls {
     }
 
     /**
-     * Asks for something that may not exist.
+     * Requests something that may not exist.
      *
      * @return empty only if the node looked and found nothing
      * @throws BelowBaseException if the node cannot know, because it joined from a snapshot above what was asked for
      */
-    public <T> Optional<T> ask(Supplier<@Nullable T> call) throws NodeTroubleException {
+    public <T> Optional<T> find(Supplier<@Nullable T> call) {
         try {
             return Optional.of(present(call.get()));
         } catch (WebApplicationException e) {
             if (e.getResponse().getStatus() == NOT_FOUND) {
                 return absent(e);
             }
-            throw trouble(e);
+            throw unavailable(e);
         } catch (RuntimeException e) {
-            throw trouble(e);
+            throw unavailable(e);
         }
     }
 
-    /** Asks for something that every node has. */
-    public <T> T require(Supplier<@Nullable T> call) throws NodeTroubleException {
-        return ask(call)
-                .orElseThrow(() -> new NodeTroubleException(
+    /** Requests something that every node has. */
+    public <T> T require(Supplier<@Nullable T> call) {
+        return find(call)
+                .orElseThrow(() -> new NodeUnavailableException(
                         "the service at " + url + " lacks a path of the node API: is it a node of this version?"));
     }
 
@@ -87,36 +91,47 @@ public final class NodeCalls {
      *
      * @throws NodeRefusalException if the node refuses and says why
      */
-    public <T> T order(Supplier<@Nullable T> call) throws NodeTroubleException, NodeRefusalException {
+    public <T> T command(Supplier<@Nullable T> call) throws NodeRefusalException {
         try {
             return present(call.get());
         } catch (WebApplicationException e) {
             throw refusal(e);
         } catch (RuntimeException e) {
-            throw trouble(e);
+            throw unavailable(e);
         }
     }
 
     /** The asynchronous variant. */
-    public <T> T await(Supplier<CompletionStage<@Nullable T>> call) throws NodeTroubleException, NodeRefusalException {
+    public <T> T await(Supplier<CompletionStage<@Nullable T>> call) throws NodeRefusalException {
         try {
             return present(call.get().toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof WebApplicationException answer) {
                 throw refusal(answer);
             }
-            throw trouble(e);
+            throw unavailable(e);
         } catch (TimeoutException | RuntimeException e) {
-            throw trouble(e);
+            throw unavailable(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeTroubleException("interrupted while waiting for the node at " + url, e);
+            throw new NodeUnavailableException("interrupted while waiting for the node at " + url, e);
         }
     }
 
-    private <T> T present(@Nullable T answer) throws NodeTroubleException {
+    /** Closes REST clients that {@link #client} has built. */
+public void close(Object... clients) {
+for (Object client : clients) {
+try {
+if (client instanceof Closeable closeable) { closeable.close(); }
+} catch (IOException e) {
+LOG.debugf(e, "The client of node %s could not be closed", url);
+}
+}
+}
+
+private <T> T present(@Nullable T answer) {
         if (answer == null) {
-            throw new NodeTroubleException("the node at " + url + " sent an empty response");
+            throw new NodeUnavailableException("the node at " + url + " sent an empty response");
         }
         return answer;
     }
@@ -124,7 +139,7 @@ public final class NodeCalls {
     /**
      * A 404 that is not a node's may come from a proxy whose node is down. It says nothing about the requested item.
      */
-    private <T> Optional<T> absent(WebApplicationException answer) throws NodeTroubleException {
+    private <T> Optional<T> absent(WebApplicationException answer) {
         String code = problem(answer).map(Problem::code).orElse("");
         if (code.equals(RejectionReason.NOT_FOUND.code())) {
             return Optional.empty();
@@ -133,19 +148,19 @@ public final class NodeCalls {
             throw new BelowBaseException(
                     "the node at " + url + " joined from a snapshot and does not have the blocks up to its base");
         }
-        throw new NodeTroubleException(
+        throw new NodeUnavailableException(
                 "the service at " + url + " answers with HTTP status 404, and not as a node does: is it a node?",
                 answer);
     }
 
-    private NodeRefusalException refusal(WebApplicationException answer) throws NodeTroubleException {
+    private NodeRefusalException refusal(WebApplicationException answer) {
         if (answer.getResponse().getStatus() < 400) {
-            throw trouble(answer);
+            throw unavailable(answer);
         }
         return new NodeRefusalException(problem(answer)
                 .filter(problem -> problem.code() != null && problem.detail() != null)
                 .orElseThrow(
-                        () -> new NodeTroubleException("the node at " + url + " refused without a reason", answer)));
+                        () -> new NodeUnavailableException("the node at " + url + " refused without a reason", answer)));
     }
 
     private static Optional<Problem> problem(WebApplicationException answer) {
@@ -156,11 +171,11 @@ public final class NodeCalls {
         }
     }
 
-    private NodeTroubleException trouble(Exception failure) {
-        return new NodeTroubleException(sentence(failure), failure);
+    private NodeUnavailableException unavailable(Exception failure) {
+return failure instanceof NodeUnavailableException known ? known : new NodeUnavailableException(describe(failure), failure);
     }
 
-    private String sentence(Exception failure) {
+    private String describe(Exception failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case WebApplicationException answer

@@ -1,4 +1,4 @@
-/// Finding nodes and calling them, with one meaning for each answer.
+/// The client side of the node's API: finding nodes, calling them, and reading their event streams.
 @NullMarked
 package dev.rensa.service.node;
 

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.WalletInputs.AccountIndex;
 import dev.rensa.wallet.api.WalletInputs.PageLimit;
@@ -9,7 +10,6 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedStore;

@@ -1,8 +1,9 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.key.Vault;
-import dev.rensa.wallet.node.NodeFinder;
+import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.AccountSearch;
 import dev.rensa.wallet.transfer.Tracker;
@@ -16,7 +17,7 @@ import jakarta.inject.Singleton;
 @Singleton
 class ScheduledJobs {
 
-    private final NodeFinder finder;
+    private final NodePool<Node> pool;
     private final Nodes nodes;
     private final Tracker tracker;
     private final AccountSearch accountSearch;
@@ -25,14 +26,14 @@ class ScheduledJobs {
     private final Dispatcher dispatcher;
 
     ScheduledJobs(
-            NodeFinder finder,
+            NodePool<Node> pool,
             Nodes nodes,
             Tracker tracker,
             AccountSearch accountSearch,
             KeyRing ring,
             Vault vault,
             Dispatcher dispatcher) {
-        this.finder = finder;
+        this.pool = pool;
         this.nodes = nodes;
         this.tracker = tracker;
         this.accountSearch = accountSearch;
@@ -54,7 +55,7 @@ class ScheduledJobs {
             every = "${rensa.wallet.discovery-interval:5s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void findNodes() {
-        finder.find(nodes::lastContact);
+        pool.refresh(nodes::lastContact);
     }
 
     @Scheduled(every = "${rensa.wallet.health-interval:2s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
@@ -66,7 +67,7 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void findAnyNode() {
         if (nodes.usable().isEmpty()) {
-            finder.find(nodes::lastContact);
+            pool.refresh(nodes::lastContact);
             nodes.refresh();
         }
     }

@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
+import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.backup.Backups;
@@ -12,7 +13,7 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.HttpNode;
-import dev.rensa.wallet.node.NodeFinder;
+import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.node.PendingTransactions;
@@ -128,10 +129,10 @@ class Wiring {
 
     @Produces
     @Singleton
-    NodeFinder nodeFinder() {
+    NodePool<Node> nodePool() {
         List<String> names = config.dnsNames().orElse(List.of());
         List<URI> fixed = config.nodes().orElse(names.isEmpty() ? List.of(LOCAL_NODE) : List.of());
-        return new NodeFinder(
+        return Nodes.pool(
                 new NodeSources(
                         "rensa.wallet",
                         fixed,
@@ -144,9 +145,9 @@ class Wiring {
 
     @Produces
     @Singleton
-    Nodes nodes(NodeFinder finder) {
+    Nodes nodes(NodePool<Node> pool) {
         return new Nodes(
-                finder::nodes,
+                pool::clients,
                 new NodesPolicy(
                         production, config.networkHash().map(BlockHash::fromHex).orElse(null)),
                 clock);

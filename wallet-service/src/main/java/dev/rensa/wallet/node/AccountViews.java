@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

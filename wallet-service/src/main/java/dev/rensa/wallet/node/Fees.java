@@ -2,6 +2,7 @@ package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

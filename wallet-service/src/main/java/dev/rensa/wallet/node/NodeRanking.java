@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class NodeRanking {
     }
 
     /** A node that answered. */
-    record Look(Node node, NodeHealth health) {}
+    record Probe(Node node, NodeHealth health) {}
 
     /**
      * Determines the state of a node that responded.
@@ -47,7 +48,7 @@ final class NodeRanking {
      * @param chosen the network served
      * @param best the node of that network with the most work
      */
-    NodeHealth judge(Look seen, @Nullable Network chosen, @Nullable Look best) {
+    NodeHealth judge(Probe seen, @Nullable Network chosen, @Nullable Probe best) {
         BlockHash network = BlockHash.fromHex(seen.health().answer().networkHash());
         String refusal = refusal(seen.health().answer());
         if (refusal != null) {
@@ -63,7 +64,7 @@ final class NodeRanking {
         }
     }
 
-    private static NodeHealth place(Look seen, Look best) {
+    private static NodeHealth place(Probe seen, Probe best) {
         StatusView status = seen.health().answer();
         StatusView bestStatus = best.health().answer();
         if (status.tip().equals(bestStatus.tip())) {
@@ -91,7 +92,7 @@ final class NodeRanking {
                 : seen.health();
     }
 
-    private static boolean shares(Look seen, Look best, long height) {
+    private static boolean shares(Probe seen, Probe best, long height) {
         return seen.node()
                 .hashAt(height)
                 .map(hash -> agree(best, height, hash.toHex()))
@@ -99,7 +100,7 @@ final class NodeRanking {
     }
 
     /** If the best node does not respond here, neither it nor the other nodes are penalised. */
-    private static boolean agree(Look best, long height, String hash) {
+    private static boolean agree(Probe best, long height, String hash) {
         try {
             return best.node()
                     .hashAt(height)

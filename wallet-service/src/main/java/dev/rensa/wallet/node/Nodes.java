@@ -4,9 +4,13 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.genesis.InvalidGenesisException;
+import dev.rensa.service.node.NodePool;
+import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
+import dev.rensa.service.node.NodeUnavailableException;
+import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +36,9 @@ public final class Nodes {
     /** Number of nodes that receive each transaction, in case one fails. */
     public static final int SUBMISSION_COPIES = 2;
 
+/** How long an address stays in use after no source lists it, because a request may be in flight. */
+static final Duration KEEP_UNLISTED = Duration.ofMinutes(1);
+
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
 
     private final Supplier<List<Node>> source;
@@ -39,7 +47,12 @@ public final class Nodes {
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private volatile @Nullable Network network;
 
-    public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
+    /** A pool for the wallet's nodes, which starts with the addresses that need no resolving. */
+public static NodePool<Node> pool(NodeSources sources, Function<URI, Node> client, Clock clock) {
+return new NodePool<>(sources, client, (_, node) -> node.close(), KEEP_UNLISTED, clock::millis).withFixedAddresses();
+}
+
+public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
         this(() -> nodes, policy, clock);
     }
 
@@ -57,20 +70,20 @@ public final class Nodes {
     /** Looks at every node at once; returns when the slowest has answered or timed out. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
-        List<NodeRanking.Look> seen = inParallel(nodes, node -> new NodeRanking.Look(node, look(node)));
-        List<NodeRanking.Look> answered = seen.stream()
-                .filter(look -> look.health().usable())
-                .sorted(Comparator.comparing(NodeRanking.Look::health, NodeHealth.BEST_FIRST))
+        List<NodeRanking.Probe> seen = inParallel(nodes, node -> new NodeRanking.Probe(node, probe(node)));
+        List<NodeRanking.Probe> answered = seen.stream()
+                .filter(probe -> probe.health().usable())
+                .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
                 .toList();
         chooseNetwork(answered);
         Network chosen = network;
-        NodeRanking.Look best = answered.stream()
-                .filter(look -> chosen != null && look.health().isOf(chosen.hash()))
-                .max(Comparator.comparing(look -> look.health().work()))
+        NodeRanking.Probe best = answered.stream()
+                .filter(probe -> chosen != null && probe.health().isOf(chosen.hash()))
+                .max(Comparator.comparing(probe -> probe.health().work()))
                 .orElse(null);
         List<NodeHealth> judged =
-                inParallel(seen, look -> look.health().usable() ? ranking.judge(look, chosen, best) : look.health());
-        withoutDoubles(judged).forEach(this::note);
+                inParallel(seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best) : probe.health());
+        withoutDuplicates(judged).forEach(this::record);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
     }
 
@@ -93,15 +106,15 @@ public final class Nodes {
     /** The usable nodes, the best first. */
     public List<Node> usable() {
         return source.get().stream()
-                .map(node -> new NodeRanking.Look(node, healthOf(node)))
-                .filter(look -> look.health().usable())
-                .sorted(Comparator.comparing(NodeRanking.Look::health, NodeHealth.BEST_FIRST))
-                .map(NodeRanking.Look::node)
+                .map(node -> new NodeRanking.Probe(node, healthOf(node)))
+                .filter(probe -> probe.health().usable())
+                .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
+                .map(NodeRanking.Probe::node)
                 .toList();
     }
 
     /** Returns a chain reader for one round that prefers the best node; empty if no node is usable. */
-    public Optional<ChainReader> chain() {
+    public Optional<CanonicalChain> chain() {
         List<Node> usable = usable();
         if (usable.isEmpty()) {
             return Optional.empty();
@@ -112,7 +125,7 @@ public final class Nodes {
                     case LAGGING, OTHER_BRANCH -> true;
                     case IN_USE, OTHER_NETWORK, SAME_NODE, UNREACHABLE -> false;
                 });
-        return Optional.of(new ChainReader(
+        return Optional.of(new CanonicalChain(
                 usable.getFirst(),
                 Stream.concat(usable.stream().skip(1), behind).toList()));
     }
@@ -197,7 +210,7 @@ public final class Nodes {
                 node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, "it failed the last request"));
     }
 
-    private NodeHealth look(Node node) {
+    private NodeHealth probe(Node node) {
         try {
             return NodeHealth.answered(node.url(), node.status(), clock.millis());
         } catch (NodeUnavailableException e) {
@@ -207,7 +220,7 @@ public final class Nodes {
         }
     }
 
-    private void note(NodeHealth judged) {
+    private void record(NodeHealth judged) {
         NodeHealth before = health.put(judged.url(), judged);
         if (before == null || before.state() != judged.state()) {
             LOG.log(
@@ -220,7 +233,7 @@ public final class Nodes {
     }
 
     /** A node that answers at two addresses would get both copies of a transaction. */
-    private static List<NodeHealth> withoutDoubles(List<NodeHealth> judged) {
+    private static List<NodeHealth> withoutDuplicates(List<NodeHealth> judged) {
         Map<String, String> urlByKey = new HashMap<>();
         List<NodeHealth> all = new ArrayList<>();
         for (NodeHealth each : judged) {
@@ -231,16 +244,16 @@ public final class Nodes {
     }
 
     /** Keeps the network while any of its nodes responds. Switches only when all responding nodes have left it. */
-    private void chooseNetwork(List<NodeRanking.Look> answered) {
+    private void chooseNetwork(List<NodeRanking.Probe> answered) {
         Network current = network;
-        List<NodeRanking.Look> candidates = answered.stream()
-                .filter(look -> ranking.refusal(look.health().answer()) == null)
+        List<NodeRanking.Probe> candidates = answered.stream()
+                .filter(probe -> ranking.refusal(probe.health().answer()) == null)
                 .toList();
         if (current != null
-                && candidates.stream().anyMatch(look -> look.health().isOf(current.hash()))) {
+                && candidates.stream().anyMatch(probe -> probe.health().isOf(current.hash()))) {
             return;
         }
-        for (NodeRanking.Look candidate : candidates) {
+        for (NodeRanking.Probe candidate : candidates) {
             Optional<Network> found = describeNetwork(candidate);
             if (found.isPresent()) {
                 network = found.get();
@@ -254,11 +267,11 @@ public final class Nodes {
         }
     }
 
-    private static Optional<Network> describeNetwork(NodeRanking.Look candidate) {
+    private static Optional<Network> describeNetwork(NodeRanking.Probe candidate) {
         StatusView status = candidate.health().answer();
         BlockHash hash = BlockHash.fromHex(status.networkHash());
         try {
-            Genesis genesis = candidate.node().genesis().toGenesis();
+            Genesis genesis = candidate.node().genesis();
             return Optional.of(new Network(
                     hash,
                     status.network(),
@@ -270,7 +283,7 @@ public final class Nodes {
                     genesis.halvingInterval(),
                     genesis.spacingMillis(),
                     genesis.quorum().isPresent()));
-        } catch (NodeUnavailableException | InvalidGenesisException e) {
+        } catch (NodeUnavailableException e) {
             return Optional.empty();
         }
     }
@@ -295,7 +308,7 @@ public final class Nodes {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeUnavailableException("interrupted while waiting for a node", e);
-        } catch (java.util.concurrent.ExecutionException e) {
+        } catch (ExecutionException e) {
             throw new IllegalStateException("a call to a node failed unexpectedly", e.getCause());
         }
     }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.service.node.NodeUnavailableException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.service.node.NodeUnavailableException;
 import java.io.Serial;
 
 /** A node refused a whole submission and gave a reason. It is of no more use than a node that is down. */

@@ -3,14 +3,14 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class AccountSearch {
         try {
             for (WalletId wallet : store.unsearchedWallets()) {
                 Optional<Network> network = nodes.network();
-                Optional<ChainReader> chain = nodes.chain();
+                Optional<CanonicalChain> chain = nodes.chain();
                 if (network.isPresent()
                         && chain.isPresent()
                         && chain.get().status().ready()) {
@@ -53,7 +53,7 @@ public final class AccountSearch {
         }
     }
 
-    private void search(WalletId wallet, Network network, ChainReader chain) {
+    private void search(WalletId wallet, Network network, CanonicalChain chain) {
         List<Account> possible = wallets.possibleAccounts(wallet);
         int count = 1;
         for (Account account : possible.subList(1, possible.size())) {

@@ -3,7 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.IncomeReader;
@@ -111,7 +111,7 @@ final class ChainFollower {
      * @param allNodesAnswer whether no known node is unreachable
      * @return whether the node is on the chain followed; if not, nothing should be sent to it for now
      */
-    boolean follow(ChainReader chain, boolean allNodesAnswer) {
+    boolean follow(CanonicalChain chain, boolean allNodesAnswer) {
         StatusView status = chain.status();
         if (!status.ready()) {
             // The node is syncing, so blocks that it lacks may still exist.
@@ -125,7 +125,7 @@ final class ChainFollower {
         }
     }
 
-    private boolean follow(ChainReader chain, StatusView status, boolean allNodesAnswer) {
+    private boolean follow(CanonicalChain chain, StatusView status, boolean allNodesAnswer) {
         BlockHash tip = BlockHash.fromHex(status.tip());
         if (followed.isEmpty()) {
             begin(chain, status, tip);
@@ -165,7 +165,7 @@ final class ChainFollower {
      * Starts following a new network. Without open transfers, its existing blocks contain no transfer of this wallet
      * that is not final.
      */
-    private void begin(ChainReader chain, StatusView status, BlockHash tip) {
+    private void begin(CanonicalChain chain, StatusView status, BlockHash tip) {
         List<FollowedBlock> first = new ArrayList<>();
         first.add(new FollowedBlock(0, network));
         boolean idle = writer.call(network, state -> state.open().count() == 0);
@@ -196,7 +196,7 @@ final class ChainFollower {
         return new BigInteger(status.work()).compareTo(recorded.bestWork()) < 0;
     }
 
-    private void connect(ChainReader chain, FollowedBlock shared, StatusView status) {
+    private void connect(CanonicalChain chain, FollowedBlock shared, StatusView status) {
         BigInteger work = recorded.bestWork().max(new BigInteger(status.work()));
         long fork = shared.height();
         FollowedBlock disconnectFrom = shared;
@@ -232,7 +232,7 @@ final class ChainFollower {
      * Reads a block to connect. A block that no node has matters only directly above the fork, so that blocks already
      * read are connected first.
      */
-    private static Optional<Block> read(ChainReader chain, long height, long fork) {
+    private static Optional<Block> read(CanonicalChain chain, long height, long fork) {
         try {
             return chain.block(height);
         } catch (UnknownHistoryException e) {
@@ -251,7 +251,7 @@ final class ChainFollower {
      * @return whether the node is on the chain followed
      */
     private boolean skipUnavailable(
-            ChainReader chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
+            CanonicalChain chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
         long fork = shared.height();
         if (writer.call(network, state -> state.open().all().stream().anyMatch(Transfer::isHeld))) {
             gaps.log("stopped following the chain at height " + fork

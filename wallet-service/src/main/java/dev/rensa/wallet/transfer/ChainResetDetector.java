@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import java.util.NavigableMap;
 
 /**
@@ -30,7 +30,7 @@ final class ChainResetDetector {
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
      * wiped node must not end payments that other nodes still have.
      */
-    boolean isConfirmed(ChainReader chain, NavigableMap<Long, BlockHash> followed) {
+    boolean isConfirmed(CanonicalChain chain, NavigableMap<Long, BlockHash> followed) {
         BlockHash first = followed.get(ChainFollower.FIRST_MINED);
         boolean isSeen = first != null
                 && followed.lastKey() >= MIN_HEIGHT

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import java.util.Map;
 import java.util.NavigableMap;
 
@@ -17,7 +17,7 @@ final class ForkFinder {
     }
 
     /** Returns that block. Block 0 is always one. */
-    FollowedBlock find(ChainReader chain, long tipHeight, NavigableMap<Long, BlockHash> followed) {
+    FollowedBlock find(CanonicalChain chain, long tipHeight, NavigableMap<Long, BlockHash> followed) {
         FollowedBlock fork = new FollowedBlock(0, network);
         for (Map.Entry<Long, BlockHash> entry :
                 followed.subMap(0L, false, tipHeight, true).reversed().entrySet()) {
@@ -42,7 +42,7 @@ final class ForkFinder {
      * The wallet keeps only the latest followed blocks, and a restored chain may end below them. Payments name older
      * blocks. A binary search among those finds the last payment that the chain still has.
      */
-    private FollowedBlock amongPayments(ChainReader chain, FollowedBlock shared, long highest) {
+    private FollowedBlock amongPayments(CanonicalChain chain, FollowedBlock shared, long highest) {
         FollowedBlock fork = shared;
         long low = shared.height();
         long high = highest;
@@ -61,7 +61,7 @@ final class ForkFinder {
         return fork;
     }
 
-    private static boolean has(ChainReader chain, FollowedBlock block) {
+    private static boolean has(CanonicalChain chain, FollowedBlock block) {
         return chain.hashAt(block.height()).filter(block.hash()::equals).isPresent();
     }
 }

@@ -1,7 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.block.Block;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.Income;
@@ -59,7 +59,7 @@ final class HistorySearch {
      * @param follower is at or below the best node's height, and handles newer blocks
      * @throws UnknownHistoryException if only blocks are left that no node has
      */
-    void resume(ChainReader chain, ChainFollower follower) {
+    void resume(CanonicalChain chain, ChainFollower follower) {
         Optional<Search> asked = received.search(network.hash());
         if (asked.isEmpty()
                 || !writer.call(network.hash(), state -> state.leases().holdsChain())) {
@@ -83,7 +83,7 @@ final class HistorySearch {
 
     /** The progress that is written stays where the missing blocks begin: after a restart these are read again. */
     private void resumeAbove(
-            ChainReader chain, ChainFollower follower, Search stays, long end, UnknownHistoryException why) {
+            CanonicalChain chain, ChainFollower follower, Search stays, long end, UnknownHistoryException why) {
         if (aheadOf != stays.request()) {
             aheadOf = stays.request();
             ahead = chain.firstReadable(stays.nextHeight(), end);
@@ -98,7 +98,7 @@ final class HistorySearch {
     }
 
     /** Some blocks from a height on; empty while the chain is being reorganised. */
-    private Optional<List<Block>> read(ChainReader chain, ChainFollower follower, long from, long end) {
+    private Optional<List<Block>> read(CanonicalChain chain, ChainFollower follower, long from, long end) {
         long last = Math.min(end, from + MAX_BLOCKS_PER_ROUND - 1);
         List<Block> blocks = new ArrayList<>();
         for (long height = from; height <= last; height++) {

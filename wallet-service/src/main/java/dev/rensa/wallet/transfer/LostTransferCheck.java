@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +25,7 @@ final class LostTransferCheck {
     }
 
     /** Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round. */
-    void compare(ChainReader chain, ChainFollower follower) {
+    void compare(CanonicalChain chain, ChainFollower follower) {
         if (!writer.isShared() || follower.missingBlocks() > 0) {
             return;
         }
@@ -41,7 +41,7 @@ final class LostTransferCheck {
     }
 
     /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
-    private Optional<List<Transfer>> lostOf(PublicKey sender, ChainReader chain, ChainFollower follower) {
+    private Optional<List<Transfer>> lostOf(PublicKey sender, CanonicalChain chain, ChainFollower follower) {
         List<Transfer> lost = new ArrayList<>();
         long below = Long.MAX_VALUE;
         while (true) {

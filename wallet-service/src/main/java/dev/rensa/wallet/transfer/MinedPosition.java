@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
      *
      * @throws UnknownHistoryException if one of them may be in a block that no node has
      */
-    static Optional<MinedPosition> of(Transfer transfer, Node chain) {
+    static Optional<MinedPosition> of(Transfer transfer, CanonicalChain chain) {
         Set<Long> usedUp = noncesUsedUp(transfer, chain);
         @Nullable UnknownHistoryException unknown = null;
         for (Transaction transaction : transfer.transactions()) {
@@ -42,7 +43,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
     }
 
     /** Nonces with which a payment to the own account was mined: no other transaction has them on this chain. */
-    private static Set<Long> noncesUsedUp(Transfer transfer, Node chain) {
+    private static Set<Long> noncesUsedUp(Transfer transfer, CanonicalChain chain) {
         Set<Long> usedUp = new HashSet<>();
         for (Transaction transaction : transfer.transactions()) {
             if (!transfer.isPaidBy(transaction) && isMined(transaction, chain)) {
@@ -52,7 +53,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
         return usedUp;
     }
 
-    private static boolean isMined(Transaction transaction, Node chain) {
+    private static boolean isMined(Transaction transaction, CanonicalChain chain) {
         try {
             return chain.blockOf(transaction.id()).isPresent();
         } catch (UnknownHistoryException e) {
@@ -61,7 +62,7 @@ record MinedPosition(Transaction transaction, Node.BlockPosition position) {
     }
 
     /** Every node knows account states. A transaction whose nonce is not used yet is in no block. */
-    private static boolean isNonceFree(Transaction transaction, Node chain) {
+    private static boolean isNonceFree(Transaction transaction, CanonicalChain chain) {
         String sender = new Address(chain.status().addressPrefix(), transaction.sender()).toString();
         return chain.account(sender).nextNonce() <= transaction.nonce();
     }

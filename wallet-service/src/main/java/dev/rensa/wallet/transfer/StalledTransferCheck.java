@@ -5,10 +5,10 @@ import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
-import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class StalledTransferCheck {
      * Checks every account with open transfers. An account that fails is retried in the next round and does not affect
      * the others.
      */
-    void checkAll(Network network, ChainReader chain, ChainFollower follower) {
+    void checkAll(Network network, CanonicalChain chain, ChainFollower follower) {
         List<PublicKey> senders =
                 writer.call(network.hash(), state -> state.open().busySenders());
         checkEach(network, chain, follower, senders);
@@ -60,7 +60,7 @@ final class StalledTransferCheck {
     }
 
     /** Checks only the accounts with a nonce mismatch, whose transfers should not wait for the next check of all. */
-    void checkMismatched(Network network, ChainReader chain, ChainFollower follower) {
+    void checkMismatched(Network network, CanonicalChain chain, ChainFollower follower) {
         checkEach(
                 network,
                 chain,
@@ -68,7 +68,7 @@ final class StalledTransferCheck {
                 writer.call(network.hash(), state -> state.open().mismatchedSenders()));
     }
 
-    private void checkEach(Network network, ChainReader chain, ChainFollower follower, List<PublicKey> senders) {
+    private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
         int unanswered = 0;
         for (PublicKey sender : senders) {
             monitor.report();
@@ -89,7 +89,7 @@ final class StalledTransferCheck {
         }
     }
 
-    private void check(Network network, ChainReader chain, ChainFollower follower, PublicKey sender) {
+    private void check(Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender) {
         AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
         List<Transfer> displaced = new ArrayList<>();
         outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
@@ -106,7 +106,7 @@ final class StalledTransferCheck {
     }
 
     /** Nodes are asked for their fees only where something is to be paid. */
-    private void unblock(Network network, ChainReader chain, PublicKey sender, AccountView view) {
+    private void unblock(Network network, CanonicalChain chain, PublicKey sender, AccountView view) {
         NonceGapFiller.Blockage blockage =
                 writer.call(network.hash(), state -> gapFiller.find(state.open().queue(sender), sender, view));
         if (!blockage.isNone()) {
@@ -116,7 +116,7 @@ final class StalledTransferCheck {
     }
 
     /** Checks again before ending a transfer, because a mined payment must never be reported as replaced. */
-    private void conclude(Network network, ChainReader chain, Transfer displaced) {
+    private void conclude(Network network, CanonicalChain chain, Transfer displaced) {
         Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
         writer.run(network.hash(), state -> {
             Transfer current = state.open().current(displaced.id());

@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.transaction.Transaction;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -30,7 +30,7 @@ final class TakeoverCheck {
      * Looks each one up on the chain. One that is in a block which is not followed stays unchecked: the node is about
      * to leave that block, or the next round follows it.
      */
-    void compare(Network network, ChainReader chain, ChainFollower follower) {
+    void compare(Network network, CanonicalChain chain, ChainFollower follower) {
         List<Transfer> adopted =
                 writer.call(network.hash(), state -> state.unchecked().unconfirmed());
         for (Transfer transfer : adopted.subList(0, Math.min(adopted.size(), MAX_PER_ROUND))) {
@@ -50,7 +50,7 @@ final class TakeoverCheck {
         }
     }
 
-    private static Optional<MinedPosition> place(Transfer transfer, ChainReader chain) {
+    private static Optional<MinedPosition> place(Transfer transfer, CanonicalChain chain) {
         Long height = transfer.height();
         BlockHash block = transfer.block();
         Transaction transaction = transfer.transaction();

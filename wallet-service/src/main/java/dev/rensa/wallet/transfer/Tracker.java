@@ -1,10 +1,10 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.service.database.DatabaseException;
-import dev.rensa.wallet.node.ChainReader;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeState;
-import dev.rensa.wallet.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -110,7 +110,7 @@ public final class Tracker {
 
     private void look() {
         Optional<Network> network = nodes.network();
-        Optional<ChainReader> chain = nodes.chain();
+        Optional<CanonicalChain> chain = nodes.chain();
         if (network.isEmpty() || chain.isEmpty()) {
             return;
         }
@@ -128,7 +128,7 @@ public final class Tracker {
         }
     }
 
-    private void look(Network network, ChainReader chain) {
+    private void look(Network network, CanonicalChain chain) {
         ChainFollower current = followerOf(network);
         boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
         boolean onChain = current.follow(chain, allNodesAnswer);
@@ -147,7 +147,7 @@ public final class Tracker {
         }
     }
 
-    private void checkTransfers(Network network, ChainReader chain, ChainFollower current) {
+    private void checkTransfers(Network network, CanonicalChain chain, ChainFollower current) {
         new LostTransferCheck(store, writer, monitor).compare(chain, current);
         new TakeoverCheck(writer, monitor).compare(network, chain, current);
         long now = clock.millis();
@@ -191,7 +191,7 @@ public final class Tracker {
     }
 
     /** Runs last and handles its own failures, so that an unreadable old block stops no payment. */
-    private void searchHistory(Network network, ChainReader chain, ChainFollower current) {
+    private void searchHistory(Network network, CanonicalChain chain, ChainFollower current) {
         HistorySearch older = history;
         if (older == null) {
             older = new HistorySearch(

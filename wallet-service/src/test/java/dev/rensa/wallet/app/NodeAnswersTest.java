@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.node.HttpNode;
 import dev.rensa.wallet.node.Node;
-import dev.rensa.wallet.node.NodeUnavailableException;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;

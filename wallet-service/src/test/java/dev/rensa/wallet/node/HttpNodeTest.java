@@ -7,6 +7,7 @@ import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeCalls;
+import dev.rensa.service.node.NodeUnavailableException;
 import io.vertx.core.http.HttpClosedException;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ProcessingException;

@@ -1,11 +1,11 @@
-package dev.rensa.explorer.observe;
+package dev.rensa.service.node;
 
 import dev.rensa.protocol.api.NodeEvent;
 import java.io.IOException;
 import java.util.function.Consumer;
 
 /** A node's server-sent events. */
-public interface EventStream {
+public interface NodeEventStream {
 
     /**
      * Reads events until the stream ends or fails, or the thread is interrupted.

@@ -1,11 +1,8 @@
-package dev.rensa.wallet.node;
+package dev.rensa.service.node;
 
-import java.io.Serial;
-
-/** A node did not respond, or its response was invalid. */
+/** A node did not respond, or its response cannot be read. The message is a sentence for people. */
 public class NodeUnavailableException extends RuntimeException {
 
-    @Serial
     private static final long serialVersionUID = 1L;
 
     public NodeUnavailableException(String message) {

@@ -1,4 +1,4 @@
-package dev.rensa.explorer.observe;
+package dev.rensa.service.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Server-sent events over HTTP, after the WHATWG's event stream format. The JDK's client, because a stream that never
  * ends fits none of the REST client's timeouts.
  */
-public final class HttpEventStream implements EventStream {
+public final class HttpEventStream implements NodeEventStream {
 
     /** Longest line that is read. A reorganisation of 10,000 blocks, the deepest, names 20,000 hashes: 1.4 MB. */
     static final int MAX_LINE_CHARACTERS = 2_000_000;

@@ -3,6 +3,7 @@ package dev.rensa.wallet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.wallet.fixture.FakeChain;
@@ -11,14 +12,13 @@ import dev.rensa.wallet.fixture.TestClock;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class NodeFinderTest {
+class NodePoolTest {
 
     private static final URI SEED = URI.create("http://seed:8080");
 
@@ -29,56 +29,56 @@ class NodeFinderTest {
 
     @Test
     void shouldTakeEveryAddressOfANameForANode() {
-        NodeFinder finder = finder("nodes:8080");
-        assertThat(urls(finder)).containsExactly("http://seed:8080");
+        NodePool<Node> pool = pool("nodes:8080");
+        assertThat(urls(pool)).containsExactly("http://seed:8080");
 
-        finder.find(_ -> Contact.ANSWERED);
+        pool.refresh(_ -> Contact.ANSWERED);
 
-        assertThat(urls(finder))
+        assertThat(urls(pool))
                 .containsExactly("http://seed:8080", "http://10.0.0.1:8080", "http://[fd00:0:0:0:0:0:0:2]:8080");
     }
 
     @Test
     void shouldResolveAfreshEachTimeAndForgetAfterAWhileWhatIsNoLongerNamed() {
-        NodeFinder finder = finder("nodes:8080");
-        finder.find(_ -> Contact.ANSWERED);
+        NodePool<Node> pool = pool("nodes:8080");
+        pool.refresh(_ -> Contact.ANSWERED);
 
         addresses = List.of("10.0.0.9");
-        finder.find(_ -> Contact.ANSWERED);
-        assertThat(urls(finder)).contains("http://10.0.0.1:8080", "http://10.0.0.9:8080");
-        clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
-        finder.find(_ -> Contact.ANSWERED);
+        pool.refresh(_ -> Contact.ANSWERED);
+        assertThat(urls(pool)).contains("http://10.0.0.1:8080", "http://10.0.0.9:8080");
+        clock.pass(Nodes.KEEP_UNLISTED.plusMillis(1));
+        pool.refresh(_ -> Contact.ANSWERED);
 
-        assertThat(urls(finder)).containsExactly("http://seed:8080", "http://10.0.0.9:8080");
+        assertThat(urls(pool)).containsExactly("http://seed:8080", "http://10.0.0.9:8080");
         assertThat(made.get("http://10.0.0.1:8080").isClosed()).isTrue();
         assertThat(made.get("http://10.0.0.9:8080").isClosed()).isFalse();
     }
 
     @Test
     void shouldKeepTheAddressesWhileTheNameDoesNotResolve() {
-        NodeFinder finder = finder("nodes:8080");
-        finder.find(_ -> Contact.ANSWERED);
+        NodePool<Node> pool = pool("nodes:8080");
+        pool.refresh(_ -> Contact.ANSWERED);
 
         addresses = List.of();
-        clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
-        finder.find(_ -> Contact.ANSWERED);
+        clock.pass(Nodes.KEEP_UNLISTED.plusMillis(1));
+        pool.refresh(_ -> Contact.ANSWERED);
 
-        assertThat(finder.nodes()).hasSize(3);
+        assertThat(pool.clients()).hasSize(3);
     }
 
     @Test
     void shouldNotObeyANameWithoutEnd() {
         addresses = IntStream.range(0, 200).mapToObj(i -> "10.0.1." + i).toList();
-        NodeFinder finder = finder("nodes:8080");
+        NodePool<Node> pool = pool("nodes:8080");
 
-        finder.find(_ -> Contact.ANSWERED);
+        pool.refresh(_ -> Contact.ANSWERED);
 
-        assertThat(finder.nodes()).hasSize(NodeSources.MAX_ADDRESSES);
+        assertThat(pool.clients()).hasSize(NodeSources.MAX_ADDRESSES);
     }
 
     @Test
     void shouldNameASettingThatCannotBeRead() {
-        assertThatThrownBy(() -> finder("nodes")).hasMessageContaining("rensa.wallet.dns-names: `nodes`");
+        assertThatThrownBy(() -> pool("nodes")).hasMessageContaining("rensa.wallet.dns-names: `nodes`");
         assertThatThrownBy(() -> new NodeSources(
                         "rensa.wallet", List.of(URI.create("node-1:8080")), List.of(), List.of(), this::resolve))
                 .hasMessageContaining("rensa.wallet.nodes: `node-1:8080`");
@@ -88,29 +88,29 @@ class NodeFinderTest {
     void shouldPreferANamedAddressToTheFallbackBeforeItDropsTheFallback() {
         NodeSources.Resolver resolver =
                 host -> host.equals("nodes") ? resolve(host) : new InetAddress[] {InetAddress.ofLiteral("10.96.0.7")};
-        NodeFinder finder = new NodeFinder(
+        NodePool<Node> pool = Nodes.pool(
                 new NodeSources("rensa.wallet", List.of(), List.of("nodes:8080"), List.of("seed:8080"), resolver),
                 this::make,
                 clock);
-        Nodes nodes = new Nodes(finder::nodes, new NodesPolicy(false, null), clock);
+        Nodes nodes = new Nodes(pool::clients, new NodesPolicy(false, null), clock);
         addresses = List.of();
-        finder.find(nodes::lastContact);
+        pool.refresh(nodes::lastContact);
         nodes.refresh();
         assertThat(nodes.usable()).extracting(Node::url).containsExactly("http://10.96.0.7:8080");
 
         addresses = List.of("10.0.0.1");
-        finder.find(nodes::lastContact);
+        pool.refresh(nodes::lastContact);
         nodes.refresh();
-        finder.find(nodes::lastContact);
-        assertThat(urls(finder)).containsExactly("http://10.0.0.1:8080", "http://10.96.0.7:8080");
+        pool.refresh(nodes::lastContact);
+        assertThat(urls(pool)).containsExactly("http://10.0.0.1:8080", "http://10.96.0.7:8080");
 
-        clock.pass(Duration.ofMillis(NodeFinder.KEEP_MILLIS + 1));
-        finder.find(nodes::lastContact);
-        assertThat(urls(finder)).containsExactly("http://10.0.0.1:8080");
+        clock.pass(Nodes.KEEP_UNLISTED.plusMillis(1));
+        pool.refresh(nodes::lastContact);
+        assertThat(urls(pool)).containsExactly("http://10.0.0.1:8080");
     }
 
-    private NodeFinder finder(String name) {
-        return new NodeFinder(
+    private NodePool<Node> pool(String name) {
+        return Nodes.pool(
                 new NodeSources("rensa.wallet", List.of(SEED), List.of(name), List.of(), this::resolve),
                 this::make,
                 clock);
@@ -122,8 +122,8 @@ class NodeFinderTest {
         return node;
     }
 
-    private static List<String> urls(NodeFinder finder) {
-        return finder.nodes().stream().map(Node::url).toList();
+    private static List<String> urls(NodePool<Node> pool) {
+        return pool.clients().stream().map(Node::url).toList();
     }
 
     private InetAddress[] resolve(String host) throws UnknownHostException {

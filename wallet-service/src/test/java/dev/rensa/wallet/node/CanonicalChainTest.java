@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What is known of the chain when the best node joined from a snapshot. */
-class ChainReaderTest {
+class CanonicalChainTest {
 
     private final FakeChain chain = FakeChain.development();
     private final FakeNode joined = new FakeNode("http://joined", chain);
@@ -45,7 +45,7 @@ class ChainReaderTest {
 
     @Test
     void shouldReadOldBlocksFromAnotherNode() {
-        ChainReader reader = new ChainReader(joined, List.of(full));
+        CanonicalChain reader = new CanonicalChain(joined, List.of(full));
 
         assertThat(reader.block(1)).contains(chain.block(1).orElseThrow());
         assertThat(reader.block(10)).contains(chain.block(10).orElseThrow());
@@ -57,7 +57,7 @@ class ChainReaderTest {
     void shouldNotKnowABlockThatNoNodeHas() {
         FakeNode down = new FakeNode("http://down", chain);
         down.setDown(true);
-        ChainReader reader = new ChainReader(joined, List.of(down));
+        CanonicalChain reader = new CanonicalChain(joined, List.of(down));
 
         assertThatThrownBy(() -> reader.block(10))
                 .isInstanceOf(UnknownHistoryException.class)
@@ -73,7 +73,7 @@ class ChainReaderTest {
         FakeChain other = FakeChain.development();
         other.part();
         other.mine(20);
-        ChainReader reader = new ChainReader(joined, List.of(new FakeNode("http://other", other)));
+        CanonicalChain reader = new CanonicalChain(joined, List.of(new FakeNode("http://other", other)));
 
         assertThatThrownBy(() -> reader.block(5)).isInstanceOf(UnknownHistoryException.class);
         assertThatThrownBy(() -> reader.blockOf(early.id())).isInstanceOf(UnknownHistoryException.class);
@@ -81,8 +81,8 @@ class ChainReaderTest {
 
     @Test
     void shouldCallATransactionAbsentOnlyIfANodeWithEveryBlockSaysSo() {
-        ChainReader alone = new ChainReader(joined, List.of());
-        ChainReader helped = new ChainReader(joined, List.of(full));
+        CanonicalChain alone = new CanonicalChain(joined, List.of());
+        CanonicalChain helped = new CanonicalChain(joined, List.of(full));
         Block holder = chain.blockOf(early.id()).orElseThrow();
 
         assertThatThrownBy(() -> alone.blockOf(early.id())).isInstanceOf(UnknownHistoryException.class);
@@ -96,7 +96,7 @@ class ChainReaderTest {
     void shouldNotBelieveThatATransactionIsAbsentWhereTheOtherNodeHasNoBlocksYet() {
         FakeChain behind = FakeChain.development();
         behind.recall(chain.blocks().subList(0, 8));
-        ChainReader reader = new ChainReader(joined, List.of(new FakeNode("http://behind", behind)));
+        CanonicalChain reader = new CanonicalChain(joined, List.of(new FakeNode("http://behind", behind)));
 
         assertThatThrownBy(() -> reader.blockOf(never.id())).isInstanceOf(UnknownHistoryException.class);
         assertThat(reader.blockOf(early.id())).isPresent();

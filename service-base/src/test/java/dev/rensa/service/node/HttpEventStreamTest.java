@@ -1,4 +1,4 @@
-package dev.rensa.explorer.observe;
+package dev.rensa.service.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

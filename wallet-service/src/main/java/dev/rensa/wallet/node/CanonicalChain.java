@@ -1,18 +1,15 @@
 package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.AccountView;
-import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.FeesView;
-import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
-import dev.rensa.protocol.genesis.GenesisDocument;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.Node.BlockPosition;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the chain from the best node, and old blocks that it lacks from other nodes. A node that joined from a snapshot
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Responses of other nodes are checked against the best node's headers. Use an instance on one thread, for one
  * round.
  */
-public final class ChainReader implements Node {
+public final class CanonicalChain  {
 
     /** Every node that joined from a snapshot lacks this block, the first one above block 0. */
     private static final long FIRST_MINED = 1;
@@ -38,47 +35,23 @@ public final class ChainReader implements Node {
      *
      * @param others nodes of the same network, on whatever branch
      */
-    public ChainReader(Node best, List<Node> others) {
+    public CanonicalChain(Node best, List<Node> others) {
         this.best = best;
         this.others = List.copyOf(others);
     }
 
-    @Override
-    public String url() {
-        return best.url();
-    }
-
-    @Override
     public StatusView status() {
         return best.status();
     }
 
-    @Override
-    public GenesisDocument genesis() {
-        return best.genesis();
-    }
-
-    @Override
     public AccountView account(String address) {
         return best.account(address);
     }
 
-    @Override
-    public MempoolPage pending(@Nullable String after) {
-        return best.pending(after);
-    }
-
-    @Override
     public FeesView fees() {
         return best.fees();
     }
 
-    @Override
-    public BatchView submit(List<Transaction> transactions) {
-        return best.submit(transactions);
-    }
-
-    @Override
     public Optional<BlockHash> hashAt(long height) {
         return best.hashAt(height);
     }
@@ -88,7 +61,6 @@ public final class ChainReader implements Node {
      *
      * @throws UnknownHistoryException if the chain has one that no node can give
      */
-    @Override
     public Optional<Block> block(long height) {
         Optional<Block> block = find(height);
         if (block.isEmpty() && best.hashAt(height).isPresent()) {
@@ -102,7 +74,6 @@ public final class ChainReader implements Node {
      *
      * @throws UnknownHistoryException if it may be in a block that no node has
      */
-    @Override
     public Optional<BlockPosition> blockOf(TransactionId transaction) {
         Optional<BlockPosition> position = best.blockOf(transaction);
         if (position.isPresent() || hasEveryBlock(best)) {

@@ -1,0 +1,32 @@
+package dev.rensa.service.node;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import java.util.Optional;
+
+/**
+ * The calls to one node that every service needs. Each call blocks for a bounded time. It throws
+ * {@link NodeUnavailableException} if there is no response or an invalid one, and never another exception. Thread-safe.
+ */
+public interface RemoteNode extends AutoCloseable {
+
+    StatusView status();
+
+    Genesis genesis();
+
+    /** An account at the node's tip, and after its pending transactions. */
+    AccountView account(String address);
+
+    /** Fee estimates by urgency. */
+    FeesView fees();
+
+    /** The hash of the canonical block at a height; empty above the tip. A node that joined from a snapshot knows it too. */
+    Optional<BlockHash> hashAt(long height);
+
+    /** Releases the connections. Later calls fail. */
+    @Override
+    default void close() {}
+}
