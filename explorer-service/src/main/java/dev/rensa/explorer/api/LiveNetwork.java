@@ -12,6 +12,7 @@ import dev.rensa.explorer.tree.Agreement;
 import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeListener;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what is seen of the network into events of the explorer's own stream. */
+@Singleton
 public final class LiveNetwork implements ObservationListener, TreeListener {
 
     /** Heads kept for deduplication. This exceeds the maximum number of followed nodes. */

@@ -8,9 +8,11 @@ import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the propagation of blocks and transactions between nodes to subscribers. */
+@Singleton
 public final class PropagationEvents implements ObservationListener {
 
     private static final int KEY_CHARACTERS = 64;

@@ -62,7 +62,7 @@ import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
 import org.jboss.logging.Logger;
 
-/** Creates the components that do not depend on Quarkus, and provides their clock, disk and network. */
+/** Creates the components that need settings or a clock. The others are beans with constructor injection. */
 @Dependent
 class Wiring {
 
@@ -159,18 +159,6 @@ class Wiring {
     @Singleton
     LiveEvents liveEvents(ObjectMapper json) {
         return new LiveEvents(json, InstantSource.system());
-    }
-
-    @Produces
-    @Singleton
-    PropagationEvents liveTravel(LiveEvents events) {
-        return new PropagationEvents(events);
-    }
-
-    @Produces
-    @Singleton
-    LiveNetwork liveNetwork(LiveEvents events, Recorder recorder, NodeDirectory directory) {
-        return new LiveNetwork(events, recorder, directory);
     }
 
     @Produces

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.access;
 
+import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.HexFormat;
@@ -8,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records administrative actions. Transfers have their own log. Thread-safe. */
+@Singleton
 public final class AuditLog {
 
     private static final int RANDOM_BYTES = 8;

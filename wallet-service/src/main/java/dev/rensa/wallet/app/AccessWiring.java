@@ -1,11 +1,9 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.AccessSettings;
-import dev.rensa.wallet.store.JdbcApiKeyStore;
-import dev.rensa.wallet.store.JdbcAuditStore;
-import dev.rensa.wallet.store.WalletDatabase;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
@@ -30,7 +28,7 @@ class AccessWiring {
 
     private final WalletConfig.Access config;
     private final boolean tokens;
-    private final SecureRandom random = new SecureRandom();
+    
 
     AccessWiring(
             WalletConfig config,
@@ -65,17 +63,11 @@ class AccessWiring {
 
     @Produces
     @Singleton
-    KeyRing keyRing(WalletDatabase database, AuditLog audit, Clock clock) {
-        return new KeyRing(new JdbcApiKeyStore(database), audit, adminKey(), tokens, random, clock);
+    KeyRing keyRing(ApiKeyStore store, AuditLog audit, SecureRandom random, Clock clock) {
+        return new KeyRing(store, audit, adminKey(), tokens, random, clock);
     }
 
-    @Produces
-    @Singleton
-    AuditLog auditLog(WalletDatabase database, Clock clock) {
-        return new AuditLog(new JdbcAuditStore(database), random, clock);
-    }
-
-    void tell(@Observes StartupEvent event, KeyRing ring) {
+    void warnIfOpen(@Observes StartupEvent event, KeyRing ring) {
         if (ring.isOpen()) {
             LOG.log(
                     System.Logger.Level.WARNING,

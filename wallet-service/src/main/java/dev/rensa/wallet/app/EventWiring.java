@@ -5,24 +5,17 @@ import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.api.TransferStreams;
 import dev.rensa.wallet.api.WebhookBodies;
 import dev.rensa.wallet.key.SealedTexts;
-import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.webhook.Dispatcher;
 import dev.rensa.wallet.webhook.HostRule;
 import dev.rensa.wallet.webhook.Retries;
 import dev.rensa.wallet.webhook.Sender;
 import dev.rensa.wallet.webhook.WebhookStore;
-import dev.rensa.wallet.webhook.Webhooks;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
-import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Set;
 
@@ -65,12 +58,6 @@ class EventWiring {
 
     @Produces
     @Singleton
-    Webhooks webhooks(WebhookStore store, TransferFeed feed, Vault vault, HostRule hosts, Clock clock) {
-        return new Webhooks(store, feed, new SealedTexts(vault), hosts, new SecureRandom(), clock);
-    }
-
-    @Produces
-    @Singleton
     WebhookBodies webhookBodies(Presenter presenter, ObjectMapper json) {
         return new WebhookBodies(presenter, json);
     }
@@ -88,27 +75,8 @@ class EventWiring {
     @Produces
     @Singleton
     Dispatcher dispatcher(
-            WebhookStore store, TransferFeed feed, Vault vault, Sender sender, WebhookBodies bodies, Clock clock) {
+            WebhookStore store, TransferFeed feed, SealedTexts secrets, Sender sender, WebhookBodies bodies, Clock clock) {
         return new Dispatcher(
-                store, feed, new SealedTexts(vault), sender, new Retries(config.retries()), bodies::of, clock);
-    }
-
-    void measure(@Observes StartupEvent event, MeterRegistry registry, TransferStreams streams, Dispatcher dispatcher) {
-        FunctionCounter.builder("rensa.wallet.webhooks.taken", dispatcher, Dispatcher::takenCount)
-                .baseUnit("requests")
-                .description("Successful webhook requests")
-                .register(registry);
-        FunctionCounter.builder("rensa.wallet.webhooks.failed", dispatcher, Dispatcher::failedCount)
-                .baseUnit("requests")
-                .description("Failed webhook requests")
-                .register(registry);
-        FunctionCounter.builder("rensa.wallet.webhooks.dead", dispatcher, Dispatcher::deadCount)
-                .baseUnit("deliveries")
-                .description("Deliveries that failed after all retries")
-                .register(registry);
-        Gauge.builder("rensa.wallet.events.listeners", streams, TransferStreams::listenerCount)
-                .baseUnit("clients")
-                .description("Open event streams")
-                .register(registry);
+                store, feed, secrets, sender, new Retries(config.retries()), bodies::of, clock);
     }
 }

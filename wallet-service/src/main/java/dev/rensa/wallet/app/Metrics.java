@@ -1,11 +1,13 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.api.TransferStreams;
 import dev.rensa.wallet.node.NodeState;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.OutcomeCounts;
 import dev.rensa.wallet.transfer.Tracker;
 import dev.rensa.wallet.transfer.TransferWriter;
+import dev.rensa.wallet.webhook.Dispatcher;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -76,4 +78,23 @@ class Metrics {
         DivergenceNotice last = tracker.reconciliation().last();
         return last == null ? 0 : last.atMillis() / 1000.0;
     }
+
+void registerEvents(@Observes StartupEvent event, MeterRegistry registry, TransferStreams streams, Dispatcher dispatcher) {
+        FunctionCounter.builder("rensa.wallet.webhooks.taken", dispatcher, Dispatcher::takenCount)
+                .baseUnit("requests")
+                .description("Successful webhook requests")
+                .register(registry);
+        FunctionCounter.builder("rensa.wallet.webhooks.failed", dispatcher, Dispatcher::failedCount)
+                .baseUnit("requests")
+                .description("Failed webhook requests")
+                .register(registry);
+        FunctionCounter.builder("rensa.wallet.webhooks.dead", dispatcher, Dispatcher::deadCount)
+                .baseUnit("deliveries")
+                .description("Deliveries that failed after all retries")
+                .register(registry);
+        Gauge.builder("rensa.wallet.events.listeners", streams, TransferStreams::listenerCount)
+                .baseUnit("clients")
+                .description("Open event streams")
+                .register(registry);
+}
 }

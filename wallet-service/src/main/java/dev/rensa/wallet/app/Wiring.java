@@ -9,32 +9,18 @@ import dev.rensa.service.node.NodeSources;
 import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.backup.Backups;
 import dev.rensa.wallet.key.Vault;
-import dev.rensa.wallet.key.Wallets;
-import dev.rensa.wallet.node.AccountViews;
-import dev.rensa.wallet.node.Fees;
+import dev.rensa.wallet.key.VaultStore;
 import dev.rensa.wallet.node.HttpNode;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
-import dev.rensa.wallet.node.PendingTransactions;
-import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.store.JdbcArchive;
-import dev.rensa.wallet.store.JdbcVaultStore;
-import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
-import dev.rensa.wallet.transfer.AccountSearch;
-import dev.rensa.wallet.transfer.LeaseStore;
-import dev.rensa.wallet.transfer.PayoutStore;
-import dev.rensa.wallet.transfer.ReconciliationStore;
-import dev.rensa.wallet.transfer.Restoration;
 import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferEngine;
-import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.TransferWriter;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.flyway.FlywayDataSource;
-import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -47,7 +33,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.flywaydb.core.Flyway;
 
-/** Creates the components that do not depend on Quarkus. */
+/** Creates the components that need settings. The others are beans with constructor injection. */
 @Singleton
 class Wiring {
 
@@ -66,9 +52,11 @@ class Wiring {
 
     @Produces
     @Singleton
-    Clock clock() {
-        return clock;
-    }
+    Clock clock() { return clock; }
+
+@Produces
+@Singleton
+SecureRandom random() { return random; }
 
     @Produces
     @Singleton
@@ -117,14 +105,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    Vault vault(WalletDatabase database, DataDirectory directory, Config settings) {
-        return new VaultOpener(directory.path()).open(settings, config, new JdbcVaultStore(database), random, clock);
-    }
-
-    @Produces
-    @Singleton
-    Wallets wallets(WalletDatabase database, Vault vault) {
-        return new Wallets(new JdbcWalletStore(database), vault, random, clock);
+    Vault vault(VaultStore store, DataDirectory directory, Config settings) {
+        return new VaultOpener(directory.path()).open(settings, config, store, random, clock);
     }
 
     @Produces
@@ -155,69 +137,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    AccountViews accountViews(Nodes nodes) {
-        return new AccountViews(nodes, clock);
-    }
-
-    @Produces
-    @Singleton
-    Fees fees(Nodes nodes) {
-        return new Fees(nodes, clock);
-    }
-
-    @Produces
-    @Singleton
-    PendingTransactions pendingTransactions(Nodes nodes) {
-        return new PendingTransactions(nodes, clock);
-    }
-
-    @Produces
-    @Singleton
-    TransferEngine engine(
-            TransferStore store,
-            ReconciliationStore reconciliation,
-            ReceivedStore received,
-            PayoutStore payouts,
-            LeaseStore leases,
-            Wallets wallets,
-            Nodes nodes,
-            Tracker.Settings settings) {
-        return new TransferEngine(
-                store, reconciliation, received, payouts, leases, wallets, nodes, settings, random, clock);
-    }
-
-    void close(@Disposes TransferEngine engine) {
-        engine.close();
-    }
-
-    @Produces
-    @Singleton
-    TransferWriter writer(TransferEngine engine) {
-        return engine.writer();
-    }
-
-    @Produces
-    @Singleton
-    Restoration restoration(TransferEngine engine) {
-        return engine.restoration();
-    }
-
-    @Produces
-    @Singleton
     Backups backups(WalletDatabase database, Vault vault, TransferWriter writer) {
         return new Backups(new JdbcArchive(database, writer::replica), vault, random, clock);
-    }
-
-    @Produces
-    @Singleton
-    AccountSearch accountSearch(Wallets wallets, ReceivedStore received, Nodes nodes) {
-        return new AccountSearch(wallets, received, nodes);
-    }
-
-    @Produces
-    @Singleton
-    Tracker tracker(TransferEngine engine) {
-        return engine.tracker();
     }
 
     @Produces

@@ -1,9 +1,11 @@
 package dev.rensa.wallet.key;
 
+import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.function.Function;
 
 /** Encrypts the secrets of other packages with the vault's data key. Thread-safe. */
+@Singleton
 public final class SealedTexts {
 
     private final Vault vault;

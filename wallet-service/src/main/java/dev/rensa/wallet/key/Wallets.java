@@ -3,6 +3,7 @@ package dev.rensa.wallet.key;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.mnemonic.Mnemonic;
+import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Makes wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
+@Singleton
 public final class Wallets {
 
     /** Keys kept decrypted: a signing wallet must not run PBKDF2 for every transfer. */

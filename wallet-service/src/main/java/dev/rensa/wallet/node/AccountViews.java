@@ -4,6 +4,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.node.NodeUnavailableException;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Accounts as the best node sees them. A thousand requests for one account at the same moment ask the node once.
  * Thread-safe.
  */
+@Singleton
 public final class AccountViews {
 
     /**

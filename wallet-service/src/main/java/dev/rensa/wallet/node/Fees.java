@@ -3,11 +3,13 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.node.NodeUnavailableException;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The best node's fee estimates, cached for one second. Thread-safe. */
+@Singleton
 public final class Fees {
 
     /** Maximum age of an estimate, in milliseconds. It is shorter than the block interval. */

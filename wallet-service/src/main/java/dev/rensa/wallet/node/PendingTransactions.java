@@ -3,12 +3,14 @@ package dev.rensa.wallet.node;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.service.node.NodeUnavailableException;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The pending transactions of the best node. All wallets share one reading. Thread-safe. */
+@Singleton
 public final class PendingTransactions {
 
     /** Limits the cost of one reading to 5,000 transactions. Those with the highest fees are mined first. */

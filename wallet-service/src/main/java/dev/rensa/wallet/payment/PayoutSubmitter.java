@@ -6,7 +6,6 @@ import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.Payouts;
-import dev.rensa.wallet.transfer.TransferEngine;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
@@ -18,9 +17,9 @@ public final class PayoutSubmitter {
     private final Payouts payouts;
     private final SpendingRules rules;
 
-    PayoutSubmitter(Wallets wallets, TransferEngine engine, SpendingRules rules) {
+    PayoutSubmitter(Wallets wallets, Payouts payouts, SpendingRules rules) {
         this.wallets = wallets;
-        this.payouts = engine.payouts();
+        this.payouts = payouts;
         this.rules = rules;
     }
 

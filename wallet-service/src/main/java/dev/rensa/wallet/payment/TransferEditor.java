@@ -9,7 +9,6 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferEngine;
 import dev.rensa.wallet.transfer.TransferReplacements;
 import dev.rensa.wallet.transfer.WriterReplies;
 import jakarta.inject.Singleton;
@@ -25,11 +24,11 @@ public final class TransferEditor {
     private final TransferReplacements replacements;
     private final SpendingRules rules;
 
-    TransferEditor(Wallets wallets, Nodes nodes, AccountViews accounts, TransferEngine engine, SpendingRules rules) {
+    TransferEditor(Wallets wallets, Nodes nodes, AccountViews accounts, TransferReplacements replacements, SpendingRules rules) {
         this.wallets = wallets;
         this.nodes = nodes;
         this.accounts = accounts;
-        this.replacements = engine.replacements();
+        this.replacements = replacements;
         this.rules = rules;
     }
 

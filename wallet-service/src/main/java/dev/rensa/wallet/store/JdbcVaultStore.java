@@ -4,11 +4,13 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.VaultRecord;
 import dev.rensa.wallet.key.VaultStore;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The vault, one row. */
+@Singleton
 public final class JdbcVaultStore implements VaultStore {
 
     private final Database database;

@@ -7,6 +7,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletStore;
+import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Wallets and accounts in two tables. */
+@Singleton
 public final class JdbcWalletStore implements WalletStore {
 
     private static final String SELECT = "SELECT id, label, created_at, wallet_secret.wallet_id FROM wallet"

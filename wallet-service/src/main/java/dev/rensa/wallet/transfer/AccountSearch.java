@@ -13,6 +13,7 @@ import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * can have. A gap limit would miss the accounts of a shop that handed out many addresses of which few were paid. Not
  * thread-safe.
  */
+@Singleton
 public final class AccountSearch {
 
     private static final System.Logger LOG = System.getLogger(AccountSearch.class.getName());

@@ -3,10 +3,14 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
 
 /** Connects the writer, the broadcaster and the tracker. */
+@Singleton
 public final class TransferEngine implements AutoCloseable {
 
     private final TransferWriter writer;
@@ -39,28 +43,39 @@ public final class TransferEngine implements AutoCloseable {
         this.restoration = new Restoration(writer, tracker, followUps);
     }
 
+    @Produces
+    @Singleton
     public TransferWriter writer() {
         return writer;
     }
 
+    @Produces
+    @Singleton
     public TransferReplacements replacements() {
         return replacements;
     }
 
+    @Produces
+    @Singleton
     public Payouts payouts() {
         return payouts;
     }
 
+    @Produces
+    @Singleton
     public Restoration restoration() {
         return restoration;
     }
 
+    @Produces
+    @Singleton
     public Tracker tracker() {
         return tracker;
     }
 
     /** Stops both threads. Open transfers resume at the next start. */
     @Override
+@PreDestroy
     public void close() {
         writer.close();
         broadcaster.close();

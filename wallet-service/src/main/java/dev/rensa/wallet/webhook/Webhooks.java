@@ -4,6 +4,7 @@ import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.TransferFeed;
+import jakarta.inject.Singleton;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Makes, lists and removes webhooks. Thread-safe. */
+@Singleton
 public final class Webhooks {
 
     private final WebhookStore store;
