@@ -35,7 +35,7 @@ public class BytesResource {
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
     public Response getBlockHeader(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
-        return Cached.forEver(request, hash.toHex() + "-header", () -> bytes.header(hash));
+        return Cached.immutable(request, hash.toHex() + "-header", () -> bytes.header(hash));
     }
 
     /** A block's canonical bytes. */
@@ -50,7 +50,7 @@ public class BytesResource {
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Produces(MediaType.APPLICATION_OCTET_STREAM)
     public Response getBlockBytes(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
-        return Cached.forEver(request, hash.toHex(), () -> bytes.block(hash).toBytes());
+        return Cached.immutable(request, hash.toHex(), () -> bytes.block(hash).toBytes());
     }
 
     /** The ids of all transactions of a block, in their order. */
@@ -59,7 +59,7 @@ public class BytesResource {
     @APIResponseSchema(String[].class)
     @Produces(MediaType.APPLICATION_JSON)
     public Response listBlockTransactionIds(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
-        return Cached.forEver(request, hash.toHex() + "-txids", () -> bytes.transactionIds(hash));
+        return Cached.immutable(request, hash.toHex() + "-txids", () -> bytes.transactionIds(hash));
     }
 
     /** Whether a block is on the canonical chain, and what follows it. */
@@ -82,7 +82,7 @@ public class BytesResource {
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Produces(MediaType.APPLICATION_OCTET_STREAM)
     public Response getTransactionBytes(@PathParam("id") @HexHash TransactionId id, @Context Request request) {
-        return Cached.forEver(request, id.toHex(), () -> bytes.transaction(id));
+        return Cached.immutable(request, id.toHex(), () -> bytes.transaction(id));
     }
 
     /** The same in hexadecimal, as plain text. */
@@ -91,7 +91,8 @@ public class BytesResource {
     @APIResponseSchema(String.class)
     @Produces(MediaType.TEXT_PLAIN)
     public Response getTransactionHex(@PathParam("id") @HexHash TransactionId id, @Context Request request) {
-        return Cached.forEver(request, id.toHex() + "-hex", () -> HexFormat.of().formatHex(bytes.transaction(id)));
+        return Cached.immutable(
+                request, id.toHex() + "-hex", () -> HexFormat.of().formatHex(bytes.transaction(id)));
     }
 
     /** Proof (RFC 6962) that a block of the canonical chain holds a transaction. */

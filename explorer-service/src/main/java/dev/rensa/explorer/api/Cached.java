@@ -13,7 +13,7 @@ final class Cached {
     private Cached() {}
 
     /** An immutable response, addressed by its hash. The hash is also the ETag. */
-    static Response forEver(Request request, String name, Supplier<Object> answer) {
+    static Response immutable(Request request, String name, Supplier<Object> answer) {
         EntityTag tag = new EntityTag(name);
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);
         Response.ResponseBuilder response = known != null ? known : Response.ok(answer.get());
@@ -23,7 +23,7 @@ final class Cached {
     }
 
     /** A response that is valid until the tip changes. Clients revalidate it. */
-    static Response whileTip(Request request, String tip, Supplier<Object> answer) {
+    static Response untilTipChanges(Request request, String tip, Supplier<Object> answer) {
         EntityTag tag = new EntityTag(tip, true);
         Response.ResponseBuilder known = request.evaluatePreconditions(tag);
         CacheControl ask = new CacheControl();

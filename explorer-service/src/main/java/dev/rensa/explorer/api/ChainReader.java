@@ -8,7 +8,7 @@ import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -40,10 +40,10 @@ public class ChainReader {
 
     private final ChainQueries queries;
     private final ChainIndexer indexer;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final NodeQueries nodes;
 
-    ChainReader(ChainQueries queries, ChainIndexer indexer, TreeKeeper tree, NodeQueries nodes) {
+    ChainReader(ChainQueries queries, ChainIndexer indexer, TreeTracker tree, NodeQueries nodes) {
         this.queries = queries;
         this.indexer = indexer;
         this.tree = tree;

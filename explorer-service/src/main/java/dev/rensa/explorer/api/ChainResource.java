@@ -85,7 +85,7 @@ public class ChainResource {
     @Path("block/{hash}")
     @APIResponseSchema(BlockInfo.class)
     public Response getBlock(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
-        return Cached.whileTip(request, chain.tipHash(), () -> chain.block(hash));
+        return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.block(hash));
     }
 
     /** The first 25 transactions of a block. */
@@ -93,7 +93,7 @@ public class ChainResource {
     @Path("block/{hash}/txs")
     @APIResponseSchema(TransactionInfo[].class)
     public Response listBlockTransactions(@PathParam("hash") @HexHash BlockHash hash, @Context Request request) {
-        return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, 0));
+        return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.transactionsIn(hash, 0));
     }
 
     /** 25 transactions of a block from a position on. */
@@ -104,7 +104,7 @@ public class ChainResource {
             @PathParam("hash") @HexHash BlockHash hash,
             @PathParam("start") @BlockPosition int start,
             @Context Request request) {
-        return Cached.whileTip(request, chain.tipHash(), () -> chain.transactionsIn(hash, start));
+        return Cached.untilTipChanges(request, chain.tipHash(), () -> chain.transactionsIn(hash, start));
     }
 
     /** A transaction, mined or waiting. */

@@ -3,7 +3,7 @@ package dev.rensa.explorer.api;
 import dev.rensa.explorer.api.NodeNames.Names;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
@@ -27,11 +27,11 @@ public class FinalityReader {
     private final NodeQueries nodes;
     private final NodeNames names;
     private final ChainReader chain;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final HistoryStore history;
     private final Map<BlockHash, FinalityView> remembered = new LinkedHashMap<>();
 
-    FinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeKeeper tree, HistoryStore history) {
+    FinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeTracker tree, HistoryStore history) {
         this.nodes = nodes;
         this.names = names;
         this.chain = chain;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.lab.HashShare;
-import dev.rensa.explorer.lab.LabOrders;
+import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
@@ -35,7 +35,7 @@ public class LabReader {
 
     private static final int KEY_CHARACTERS = 64;
 
-    private final LabOrders orders;
+    private final LabCommands orders;
     private final LongSupplier nanoClock;
     private final ReentrantLock asking = new ReentrantLock();
     private final AtomicLong changes = new AtomicLong();
@@ -49,11 +49,11 @@ public class LabReader {
     private record Answer(LabInfo info, long changes, long nanos) {}
 
     @Inject
-    LabReader(LabOrders orders) {
+    LabReader(LabCommands orders) {
         this(orders, System::nanoTime);
     }
 
-    LabReader(LabOrders orders, LongSupplier nanoClock) {
+    LabReader(LabCommands orders, LongSupplier nanoClock) {
         this.orders = orders;
         this.nanoClock = nanoClock;
     }
@@ -72,15 +72,15 @@ public class LabReader {
         if (known == null || known.changes() != changes.get()) {
             return askInTurn();
         }
-        return isFresh(known) ? known.info() : askUnlessSomebodyDoes(known);
+        return isFresh(known) ? known.info() : requestUnlessPending(known);
     }
 
-    private LabInfo askUnlessSomebodyDoes(Answer known) {
+    private LabInfo requestUnlessPending(Answer known) {
         if (!asking.tryLock()) {
             return known.info();
         }
         try {
-            return askIfNobodyDid();
+            return requestIfMissing();
         } finally {
             asking.unlock();
         }
@@ -89,13 +89,13 @@ public class LabReader {
     private LabInfo askInTurn() {
         asking.lock();
         try {
-            return askIfNobodyDid();
+            return requestIfMissing();
         } finally {
             asking.unlock();
         }
     }
 
-    private LabInfo askIfNobodyDid() {
+    private LabInfo requestIfMissing() {
         Answer meanwhile = latest;
         if (meanwhile != null && isFresh(meanwhile)) {
             return meanwhile.info();
@@ -119,7 +119,7 @@ public class LabReader {
         List<NodeView> nodes = orders.nodes();
         Map<String, LabView> views = orders.views(nodes);
         return new LabInfo(
-                nodes.stream().anyMatch(LabOrders::hasLab),
+                nodes.stream().anyMatch(LabCommands::hasLab),
                 nodes.stream()
                         .map(node -> info(node, Optional.ofNullable(views.get(node.identity()))))
                         .toList());
@@ -145,12 +145,12 @@ public class LabReader {
         return lab.links() == null
                 ? null
                 : lab.links().stream()
-                        .filter(LabReader::isSound)
+                        .filter(LabReader::isValid)
                         .limit(MAX_LINKS)
                         .toList();
     }
 
-    private static boolean isSound(@Nullable LinkFaultView link) {
+    private static boolean isValid(@Nullable LinkFaultView link) {
         return link != null && link.nodeKey() != null && link.nodeKey().length() == KEY_CHARACTERS;
     }
 
@@ -167,7 +167,8 @@ public class LabReader {
     /** The reachable nodes with these keys, each once. */
     List<NodeView> named(String field, @Nullable List<String> keys) {
         if (keys == null || keys.isEmpty()) {
-            throw new ProblemException(ExplorerProblem.NO_NODES, field + " names no node: it must be a list of node keys.");
+            throw new ProblemException(
+                    ExplorerProblem.NO_NODES, field + " names no node: it must be a list of node keys.");
         }
         Map<String, NodeView> known =
                 orders.nodes().stream().collect(Collectors.toMap(NodeView::identity, Function.identity()));
@@ -199,7 +200,7 @@ public class LabReader {
 
     /** Between each node of one group and each of the other, one of the two must have a lab. */
     static void requireLabs(List<NodeView> left, List<NodeView> right) {
-        if (!left.stream().allMatch(LabOrders::hasLab) && !right.stream().allMatch(LabOrders::hasLab)) {
+        if (!left.stream().allMatch(LabCommands::hasLab) && !right.stream().allMatch(LabCommands::hasLab)) {
             throw noLab("Both groups contain nodes without a lab, and the links between those cannot be cut");
         }
     }
@@ -214,7 +215,7 @@ public class LabReader {
         right.forEach(node -> keys.add(node.identity()));
         return orders.nodes().stream()
                 .filter(node -> !keys.contains(node.identity()))
-                .map(LabOrders::nameOf)
+                .map(LabCommands::nameOf)
                 .toList();
     }
 }

@@ -5,9 +5,9 @@ import dev.rensa.explorer.api.LabRequests.LinkRequest;
 import dev.rensa.explorer.api.LabRequests.MiningRequest;
 import dev.rensa.explorer.api.LabRequests.SplitRequest;
 import dev.rensa.explorer.lab.HashShare;
+import dev.rensa.explorer.lab.LabCommands;
+import dev.rensa.explorer.lab.LabCommands.Order;
 import dev.rensa.explorer.lab.LabNode;
-import dev.rensa.explorer.lab.LabOrders;
-import dev.rensa.explorer.lab.LabOrders.Order;
 import dev.rensa.explorer.lab.OrderReport;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.protocol.api.Administrative;
@@ -44,10 +44,10 @@ public class LabResource {
 
     static final String CONFLICT = "The command conflicts with the current state.";
 
-    private final LabOrders orders;
+    private final LabCommands orders;
     private final LabReader reader;
 
-    LabResource(LabOrders orders, LabReader reader) {
+    LabResource(LabCommands orders, LabReader reader) {
         this.orders = orders;
         this.reader = reader;
     }
@@ -124,11 +124,11 @@ public class LabResource {
         Map<NodeView, Order> both = new LinkedHashMap<>();
         order(a, b, body, both);
         order(b, a, body, both);
-        return done(orders.give(both), List.of());
+        return done(orders.send(both), List.of());
     }
 
     private static void order(NodeView node, NodeView other, LinkRequest body, Map<NodeView, Order> both) {
-        if (!LabOrders.hasLab(node)) {
+        if (!LabCommands.hasLab(node)) {
             return;
         }
         if (Objects.requireNonNullElse(body.heal(), false)) {
@@ -154,7 +154,7 @@ public class LabResource {
     @Administrative
     public OrdersInfo commandMiners(@NotNull @Valid MiningRequest body) {
         List<NodeView> nodes = reader.named("nodes", body.nodes());
-        if (!nodes.stream().allMatch(LabOrders::hasLab)) {
+        if (!nodes.stream().allMatch(LabCommands::hasLab)) {
             throw LabReader.noLab("One of these nodes has no lab");
         }
         int blocks = Objects.requireNonNullElse(body.blocks(), 1);
@@ -165,7 +165,7 @@ public class LabResource {
             default ->
                 throw new ProblemException(ExplorerProblem.INVALID_ACTION, "action must be `start`, `stop` or `mine`.");
         };
-        return done(orders.giveAll(nodes, order), List.of());
+        return done(orders.sendAll(nodes, order), List.of());
     }
 
     /** Lets a validator of a quorum network lie, or ends that. */
@@ -179,10 +179,10 @@ public class LabResource {
         ValidatorBehaviour behaviour = ValidatorBehaviour.of(body.behaviour())
                 .orElseThrow(() -> new ProblemException(
                         ExplorerProblem.INVALID_BEHAVIOUR, "behaviour must be `honest`, `silent` or `two-faced`."));
-        if (!LabOrders.hasLab(node)) {
+        if (!LabCommands.hasLab(node)) {
             throw LabReader.noLab("This node has no lab");
         }
-        return done(orders.giveAll(List.of(node), it -> it.behave(behaviour)), List.of());
+        return done(orders.sendAll(List.of(node), it -> it.behave(behaviour)), List.of());
     }
 
     private OrdersInfo done(List<OrderReport> reports, List<String> bridges) {

@@ -108,7 +108,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     @Override
     public void blockArrived(TreeBlock block, String nodeKey, long millis) {
         recorder.seen(block.hash());
-        tellHead(nodeKey, block.height(), block.hash().toHex(), millis);
+        publishHead(nodeKey, block.height(), block.hash().toHex(), millis);
     }
 
     /** Nodes lag briefly after every block, so only the start and end of a split are recorded. */
@@ -134,7 +134,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
                 .map(network -> report != null && report.network().equals(network))
                 .orElse(false);
         if (report != null && ours && isOther(report, previous)) {
-            tellHead(
+            publishHead(
                     now.identity(), report.head().height(), report.head().hash().toHex(), now.lastSeenMillis());
         }
     }
@@ -187,7 +187,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         recorder.told(PublishedEvent.KEYFRAME, events.text(new Keyframe(now, AgreementInfo.of(agreement))));
     }
 
-    private void tellHead(String node, long height, String hash, long millis) {
+    private void publishHead(String node, long height, String hash, long millis) {
         if (heads.size() > MAX_HEADS) {
             heads.clear();
         }

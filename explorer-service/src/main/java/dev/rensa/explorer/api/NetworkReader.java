@@ -9,8 +9,8 @@ import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.explorer.tree.TreeSnapshot;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.StatusView;
@@ -33,7 +33,7 @@ public class NetworkReader {
 
     private final NodeDirectory directory;
     private final NodeWatch watch;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final ChainIndexer indexer;
     private final ChainQueries queries;
     private final NodeQueries questions;
@@ -43,7 +43,7 @@ public class NetworkReader {
     NetworkReader(
             NodeDirectory directory,
             NodeWatch watch,
-            TreeKeeper tree,
+            TreeTracker tree,
             ChainIndexer indexer,
             ChainQueries queries,
             NodeQueries questions,

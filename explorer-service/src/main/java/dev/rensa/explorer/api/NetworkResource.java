@@ -1,7 +1,7 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.link.Link;
-import dev.rensa.explorer.link.LinkBook;
+import dev.rensa.explorer.link.LinkRegistry;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.GET;
@@ -22,9 +22,9 @@ public class NetworkResource {
 
     private final NetworkReader network;
     private final Search search;
-    private final LinkBook links;
+    private final LinkRegistry links;
 
-    NetworkResource(NetworkReader network, Search search, LinkBook links) {
+    NetworkResource(NetworkReader network, Search search, LinkRegistry links) {
         this.network = network;
         this.search = search;
         this.links = links;

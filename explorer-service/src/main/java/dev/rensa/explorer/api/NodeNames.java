@@ -1,6 +1,6 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.explorer.link.LinkBook;
+import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.explorer.observe.NodeDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.Map;
 class NodeNames {
 
     private final NodeDirectory directory;
-    private final LinkBook links;
+    private final LinkRegistry links;
 
-    NodeNames(NodeDirectory directory, LinkBook links) {
+    NodeNames(NodeDirectory directory, LinkRegistry links) {
         this.directory = directory;
         this.links = links;
     }

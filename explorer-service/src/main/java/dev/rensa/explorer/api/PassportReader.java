@@ -4,8 +4,8 @@ import dev.rensa.explorer.api.PassportInfo.NodeExplanation;
 import dev.rensa.explorer.api.PassportInfo.NodePages;
 import dev.rensa.explorer.api.PassportInfo.StampInfo;
 import dev.rensa.explorer.history.HistoryStore;
-import dev.rensa.explorer.passport.PassportBook;
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.protocol.crypto.TransactionId;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class PassportReader {
 
-    private final PassportBook book;
+    private final PassportCache book;
     private final HistoryStore history;
     private final NodeQueries nodes;
 
-    PassportReader(PassportBook book, HistoryStore history, NodeQueries nodes) {
+    PassportReader(PassportCache book, HistoryStore history, NodeQueries nodes) {
         this.book = book;
         this.history = history;
         this.nodes = nodes;
@@ -33,11 +33,11 @@ public class PassportReader {
     public PassportInfo passport(TransactionId id) {
         // The store may lack the last second, and memory lacks events from before the last start. Another explorer may
         // have written the store, so an event can appear in both with different times.
-        List<Stamp> kept = history.stamps(id);
-        List<Stamp> stamps = Stream.concat(
+        List<TransactionObservation> kept = history.stamps(id);
+        List<TransactionObservation> stamps = Stream.concat(
                         kept.stream(),
                         book.stamps(id).stream().filter(stamp -> kept.stream().noneMatch(stamp::isSameAs)))
-                .sorted(Comparator.comparingLong(Stamp::timeMillis))
+                .sorted(Comparator.comparingLong(TransactionObservation::timeMillis))
                 .toList();
         List<NodeExplanation> explanations = nodes.explanations(id).stream()
                 .map(answer -> new NodeExplanation(answer.node().identity(), answer.nameOfNode(), answer.value()))
@@ -46,8 +46,8 @@ public class PassportReader {
         return new PassportInfo(id.toHex(), first, pages(stamps), explanations);
     }
 
-    private static List<NodePages> pages(List<Stamp> stamps) {
-        Map<String, List<Stamp>> byNode = new LinkedHashMap<>();
+    private static List<NodePages> pages(List<TransactionObservation> stamps) {
+        Map<String, List<TransactionObservation>> byNode = new LinkedHashMap<>();
         stamps.forEach(stamp ->
                 byNode.computeIfAbsent(stamp.nodeKey(), _ -> new ArrayList<>()).add(stamp));
         return byNode.values().stream()
@@ -59,7 +59,7 @@ public class PassportReader {
                 .toList();
     }
 
-    private static StampInfo stamp(Stamp stamp) {
+    private static StampInfo stamp(TransactionObservation stamp) {
         return new StampInfo(stamp.timeMillis(), stamp.state(), stamp.code(), stamp.successor(), stamp.block());
     }
 }

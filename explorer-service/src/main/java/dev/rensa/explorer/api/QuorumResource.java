@@ -65,7 +65,7 @@ public class QuorumResource {
     @Path("genesis")
     @APIResponseSchema(GenesisDocument.class)
     public Response getGenesis(@Context Request request) {
-        return Cached.whileTip(
+        return Cached.untilTipChanges(
                 request,
                 chain.cursor().network().toHex(),
                 () -> GenesisDocument.of(chain.cursor().genesis()));

@@ -7,7 +7,7 @@ import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import jakarta.validation.constraints.Max;
@@ -38,10 +38,10 @@ public class ReplayResource {
 
     private final HistoryStore history;
     private final ChainReader chain;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final NodeDirectory directory;
 
-    ReplayResource(HistoryStore history, ChainReader chain, TreeKeeper tree, NodeDirectory directory) {
+    ReplayResource(HistoryStore history, ChainReader chain, TreeTracker tree, NodeDirectory directory) {
         this.history = history;
         this.chain = chain;
         this.tree = tree;
@@ -84,7 +84,7 @@ public class ReplayResource {
             time = Long.parseLong(cursor.group(1));
             number = Long.parseLong(cursor.group(2));
         }
-        List<PublishedEvent> told = history.told(network, time, end, number, limit);
+        List<PublishedEvent> told = history.events(network, time, end, number, limit);
         String next = told.size() < limit
                 ? null
                 : told.getLast().timeMillis() + "-" + told.getLast().number();

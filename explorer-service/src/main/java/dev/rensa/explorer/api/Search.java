@@ -3,8 +3,8 @@ package dev.rensa.explorer.api;
 import dev.rensa.explorer.api.SearchInfo.Match;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.observe.NodeDirectory;
-import dev.rensa.explorer.passport.PassportBook;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -51,8 +51,8 @@ public class Search {
     private final ChainReader chain;
     private final Labels labels;
     private final AddressNames names;
-    private final TreeKeeper tree;
-    private final PassportBook passports;
+    private final TreeTracker tree;
+    private final PassportCache passports;
     private final NodeQueries nodes;
 
     Search(
@@ -61,8 +61,8 @@ public class Search {
             ChainReader chain,
             Labels labels,
             AddressNames names,
-            TreeKeeper tree,
-            PassportBook passports,
+            TreeTracker tree,
+            PassportCache passports,
             NodeQueries nodes) {
         this.queries = queries;
         this.directory = directory;

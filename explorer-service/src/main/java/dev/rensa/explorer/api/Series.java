@@ -7,8 +7,8 @@ import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.explorer.tree.TreeSnapshot;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,10 +26,10 @@ public class Series {
 
     private final ChainQueries queries;
     private final ChainReader chain;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final NodeDirectory directory;
 
-    Series(ChainQueries queries, ChainReader chain, TreeKeeper tree, NodeDirectory directory) {
+    Series(ChainQueries queries, ChainReader chain, TreeTracker tree, NodeDirectory directory) {
         this.queries = queries;
         this.chain = chain;
         this.tree = tree;

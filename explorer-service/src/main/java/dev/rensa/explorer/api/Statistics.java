@@ -8,8 +8,8 @@ import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
 import dev.rensa.explorer.tree.TreeSnapshot;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.address.Address;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -28,11 +28,11 @@ public class Statistics {
 
     private final ChainQueries queries;
     private final ChainReader chain;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final NodeDirectory directory;
     private final Labels labels;
 
-    Statistics(ChainQueries queries, ChainReader chain, TreeKeeper tree, NodeDirectory directory, Labels labels) {
+    Statistics(ChainQueries queries, ChainReader chain, TreeTracker tree, NodeDirectory directory, Labels labels) {
         this.queries = queries;
         this.chain = chain;
         this.tree = tree;

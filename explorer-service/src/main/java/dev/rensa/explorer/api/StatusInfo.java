@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownNodes nodes and addresses that are shown
  * @param reachableNodes nodes of the network that answered last time
  * @param agreement {@code none}, {@code one}, {@code lagging} or {@code split}
- * @param sourceTroubles configured names that do not resolve, each with a sentence why
+ * @param sourceTroubles configured names that do not resolve, each with the reason
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StatusInfo(

@@ -1,9 +1,9 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.LabRequests.StoryRequest;
-import dev.rensa.explorer.lab.LabOrders;
-import dev.rensa.explorer.lab.StoryBook;
+import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.StoryPlan;
+import dev.rensa.explorer.lab.StoryRunner;
 import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
@@ -34,11 +34,11 @@ public class StoryResource {
     private static final int CONFIRMATIONS = 2;
     private static final String NO_STORY = "No story has been started.";
 
-    private final StoryBook book;
+    private final StoryRunner book;
     private final LabReader reader;
     private final NodeDirectory directory;
 
-    StoryResource(StoryBook book, LabReader reader, NodeDirectory directory) {
+    StoryResource(StoryRunner book, LabReader reader, NodeDirectory directory) {
         this.book = book;
         this.reader = reader;
         this.directory = directory;
@@ -79,7 +79,7 @@ public class StoryResource {
                     "Nodes on neither side would connect the two sides: put " + String.join(", ", bridges)
                             + " on one of them.");
         }
-        if (!Stream.concat(honest.stream(), attackers.stream()).allMatch(LabOrders::hasLab)) {
+        if (!Stream.concat(honest.stream(), attackers.stream()).allMatch(LabCommands::hasLab)) {
             throw LabReader.noLab("A node of the network has no lab");
         }
         int confirmations = Objects.requireNonNullElse(wish.confirmations(), CONFIRMATIONS);

@@ -8,7 +8,7 @@ import dev.rensa.explorer.api.ValidatorsInfo.ValidatorInfo;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.quorum.CommonView;
-import dev.rensa.explorer.quorum.ValidatorBook;
+import dev.rensa.explorer.quorum.ValidatorReports;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
@@ -23,12 +23,12 @@ import java.util.Optional;
 @ApplicationScoped
 public class ValidatorsReader {
 
-    private final ValidatorBook book;
+    private final ValidatorReports book;
     private final NodeDirectory directory;
     private final NodeNames names;
     private final ChainReader chain;
 
-    ValidatorsReader(ValidatorBook book, NodeDirectory directory, NodeNames names, ChainReader chain) {
+    ValidatorsReader(ValidatorReports book, NodeDirectory directory, NodeNames names, ChainReader chain) {
         this.book = book;
         this.directory = directory;
         this.names = names;
@@ -40,7 +40,8 @@ public class ValidatorsReader {
         chain.requireQuorum();
         return common().map(this::info)
                 .orElseThrow(() -> new ProblemException(
-                        ExplorerProblem.NO_NODE_ANSWERS, "No reachable node reports its validators; /api/nodes says why."));
+                        ExplorerProblem.NO_NODE_ANSWERS,
+                        "No reachable node reports its validators; /api/nodes says why."));
     }
 
     /** The validators; empty where blocks are mined, and while no node says anything. */

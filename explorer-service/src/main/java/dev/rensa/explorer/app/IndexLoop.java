@@ -21,7 +21,7 @@ class IndexLoop implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(IndexLoop.class);
 
     /** Polling interval for a new head. Users do not notice this delay, and a poll costs three primary-key reads. */
-    private static final long LOOK_EVERY_MILLIS = 200;
+    private static final long SEARCH_INTERVAL_MILLIS = 200;
 
     /** How long shutdown waits for the current batch. The database rolls back a batch that takes longer. */
     private static final long STOP_SECONDS = 5;
@@ -54,7 +54,7 @@ class IndexLoop implements AutoCloseable {
 
     void start() {
         var _ = thread.scheduleWithFixedDelay(
-                this::catchUp, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                this::catchUp, SEARCH_INTERVAL_MILLIS, SEARCH_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void catchUp() {
@@ -69,7 +69,7 @@ class IndexLoop implements AutoCloseable {
                 LOG.info("Indexing resumed");
                 failing = false;
             }
-            warnIfHindered();
+            warnIfBlocked();
         } catch (RuntimeException | Error e) {
             // Log once, because an unavailable database is retried five times per second.
             if (!failing) {
@@ -80,7 +80,7 @@ class IndexLoop implements AutoCloseable {
     }
 
     /** Log once until the index advances, because the node is polled five times per second. */
-    private void warnIfHindered() {
+    private void warnIfBlocked() {
         Optional<String> obstacle = indexer.obstacle();
         IndexProgress progress = indexer.progress();
         if (obstacle.isPresent() && !hindered) {

@@ -1,8 +1,8 @@
 package dev.rensa.explorer.app;
 
 import dev.rensa.explorer.api.LiveEvents;
-import dev.rensa.explorer.lab.LabOrders;
-import dev.rensa.explorer.lab.StoryBook;
+import dev.rensa.explorer.lab.LabCommands;
+import dev.rensa.explorer.lab.StoryRunner;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.traffic.SampleTraffic;
@@ -32,9 +32,9 @@ class Lifecycle {
     private final Instance<IndexLoop> index;
     private final Instance<LiveEvents> events;
     private final Instance<WriterLease> lease;
-    private final Instance<HistoryKeeper> history;
-    private final Instance<LabOrders> orders;
-    private final Instance<StoryBook> stories;
+    private final Instance<HistoryWriter> history;
+    private final Instance<LabCommands> orders;
+    private final Instance<StoryRunner> stories;
     private volatile boolean running;
     private final Instance<SampleTraffic> traffic;
 
@@ -44,9 +44,9 @@ class Lifecycle {
             Instance<IndexLoop> index,
             Instance<LiveEvents> events,
             Instance<WriterLease> lease,
-            Instance<HistoryKeeper> history,
-            Instance<LabOrders> orders,
-            Instance<StoryBook> stories,
+            Instance<HistoryWriter> history,
+            Instance<LabCommands> orders,
+            Instance<StoryRunner> stories,
             Instance<SampleTraffic> traffic) {
         this.config = config;
         this.watch = watch;
@@ -81,7 +81,7 @@ class Lifecycle {
         running = false;
         index.get().close();
         history.get().writeAll();
-        giveUpLease();
+        releaseLease();
         // After the data is stored: nodes that stop at the same time may be waited for.
         endStory();
         watch.get().close();
@@ -97,9 +97,9 @@ class Lifecycle {
         }
     }
 
-    private void giveUpLease() {
+    private void releaseLease() {
         try {
-            lease.get().giveUp();
+            lease.get().release();
         } catch (DatabaseException e) {
             LOG.warnf("Could not release the index lease, which will expire: %s", e.getMessage());
         }
@@ -109,15 +109,15 @@ class Lifecycle {
             every = "${rensa.explorer.discovery-interval:5s}",
             concurrentExecution = ConcurrentExecution.SKIP,
             skipExecutionIf = NotRunning.class)
-    void lookForNodes() {
-        watch.get().lookForNodes();
+    void discoverNodes() {
+        watch.get().discoverNodes();
     }
 
     /** An explorer without a node is not ready, so it does not wait for the interval. */
     @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-    void lookForAnyNode() {
+    void discoverFirstNode() {
         if (!watch.get().hasAnswers()) {
-            watch.get().lookForNodes();
+            watch.get().discoverNodes();
         }
     }
 
@@ -135,18 +135,18 @@ class Lifecycle {
     }
 
     @Scheduled(every = "1s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-    void keepHistory() {
+    void writeHistory() {
         history.get().write();
     }
 
     @Scheduled(every = "60s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-    void noteWhereNodesStand() {
+    void recordKeyframe() {
         history.get().keyframe();
     }
 
     @Scheduled(every = "10s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)
-    void endAStoryThatIsLeft() {
-        stories.get().endIfLeft();
+    void endAbandonedStory() {
+        stories.get().endIfAbandoned();
     }
 
     @Scheduled(every = "5s", concurrentExecution = ConcurrentExecution.SKIP, skipExecutionIf = NotRunning.class)

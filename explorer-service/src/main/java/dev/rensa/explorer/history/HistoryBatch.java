@@ -1,6 +1,6 @@
 package dev.rensa.explorer.history;
 
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -21,7 +21,7 @@ public record HistoryBatch(
         long timeMillis,
         List<PublishedEvent> events,
         List<TreeBlock> blocks,
-        Map<TransactionId, List<Stamp>> stamps) {
+        Map<TransactionId, List<TransactionObservation>> stamps) {
 
     boolean isEmpty() {
         return events.isEmpty() && blocks.isEmpty() && stamps.isEmpty();

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.history;
 
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores history. Thread-safe. Database failures are thrown as index store exceptions. */
+/** Stores history. Thread-safe. Database failures are thrown as {@code DatabaseException}. */
 public interface HistoryStore {
 
     /** Whether this explorer is the single writer of its database. Throws while that is unknown. */
@@ -21,10 +21,10 @@ public interface HistoryStore {
      * Stores a batch atomically and deletes rows beyond the retention limits. It deletes up to twice as many rows of
      * each kind as it adds, so that cleanup keeps up. A retry of the last stored batch is not stored again.
      *
-     * @param term the {@link #term} for which the notes were chosen
+     * @param term the {@link #term} in which the batch was built
      * @return whether it was kept; not if another explorer writes now, or may have written since that term began
      */
-    boolean keep(HistoryBatch notes, Bounds bounds, long term);
+    boolean keep(HistoryBatch batch, Bounds bounds, long term);
 
     /**
      * Deletes one batch of each kind of row beyond the retention limits.
@@ -49,7 +49,7 @@ public interface HistoryStore {
      * @param toMillis inclusive end
      * @param after number of the last one of the previous page, for its time; 0 for the first page
      */
-    List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit);
+    List<PublishedEvent> events(BlockHash network, long fromMillis, long toMillis, long after, int limit);
 
     /** Blocks between two heights, both included, highest first, with their arrivals. */
     List<TreeBlock> blocks(BlockHash network, long lowest, long highest, int limit);
@@ -58,8 +58,8 @@ public interface HistoryStore {
     Optional<TreeBlock> block(BlockHash network, BlockHash hash);
 
     /** Stamps of the pages that were kept last, by their transactions. */
-    Map<TransactionId, List<Stamp>> newestStamps(int pages);
+    Map<TransactionId, List<TransactionObservation>> newestStamps(int pages);
 
     /** A transaction's stamps in the order in which they came. */
-    List<Stamp> stamps(TransactionId id);
+    List<TransactionObservation> stamps(TransactionId id);
 }

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.history;
 
-import dev.rensa.explorer.passport.PassportBook;
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.explorer.tree.TreeSnapshot;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -47,7 +47,7 @@ public final class Recorder {
     private final HistoryStore store;
     private final Supplier<Optional<BlockHash>> network;
     private final Supplier<TreeSnapshot> tree;
-    private final PassportBook passports;
+    private final PassportCache passports;
     private final LongSupplier clock;
     private final Limits limits;
 
@@ -78,7 +78,7 @@ public final class Recorder {
             HistoryStore store,
             Supplier<Optional<BlockHash>> network,
             Supplier<TreeSnapshot> tree,
-            PassportBook passports,
+            PassportCache passports,
             LongSupplier clock,
             Limits limits) {
         this.store = store;
@@ -89,7 +89,7 @@ public final class Recorder {
         this.limits = limits;
     }
 
-    /** Notes an event that was published. */
+    /** Records an event that was published. */
     public void told(String name, String json) {
         long now = clock.getAsLong();
         synchronized (events) {
@@ -99,7 +99,7 @@ public final class Recorder {
         }
     }
 
-    /** Notes that a block was seen, or seen by one more node. */
+    /** Records that a block was seen, or seen by one more node. */
     public void seen(BlockHash block) {
         synchronized (events) {
             blocks.add(block);
@@ -140,15 +140,15 @@ public final class Recorder {
         }
         for (int round = 0; round < MAX_ROUNDS; round++) {
             HistoryBatch again = unsure;
-            HistoryBatch notes = again != null ? again : take(now, round < roundsWithStamps ? MAX_WRITE : 0);
-            if (notes.isEmpty() || !keep(notes, term.getAsLong()) || (again == null && !isFull(notes))) {
+            HistoryBatch batch = again != null ? again : take(now, round < roundsWithStamps ? MAX_WRITE : 0);
+            if (batch.isEmpty() || !keep(batch, term.getAsLong()) || (again == null && !isFull(batch))) {
                 return;
             }
         }
     }
 
-    private static boolean isFull(HistoryBatch notes) {
-        return notes.events().size() == MAX_WRITE || notes.stampCount() == MAX_WRITE;
+    private static boolean isFull(HistoryBatch batch) {
+        return batch.events().size() == MAX_WRITE || batch.stampCount() == MAX_WRITE;
     }
 
     /** Deletes the rows beyond the retention limits that writes have not deleted. */
@@ -169,7 +169,7 @@ public final class Recorder {
 
     private HistoryBatch take(BlockHash now, int mostStamps) {
         TreeSnapshot snapshot = tree.get();
-        Map<TransactionId, List<Stamp>> stamps = new LinkedHashMap<>();
+        Map<TransactionId, List<TransactionObservation>> stamps = new LinkedHashMap<>();
         passports
                 .unwritten(mostStamps)
                 .forEach(entry -> stamps.computeIfAbsent(entry.id(), _ -> new ArrayList<>())
@@ -190,20 +190,20 @@ public final class Recorder {
     }
 
     /** Unsaved data stays buffered. A failed write may have been committed, so the same batch is retried. */
-    private boolean keep(HistoryBatch notes, long term) {
-        unsure = notes;
-        boolean kept = store.keep(notes, bounds(), term);
+    private boolean keep(HistoryBatch batch, long term) {
+        unsure = batch;
+        boolean kept = store.keep(batch, bounds(), term);
         if (!kept) {
             seeAgain();
             return false;
         }
         unsure = null;
         synchronized (events) {
-            for (int i = 0; i < notes.events().size(); i++) {
+            for (int i = 0; i < batch.events().size(); i++) {
                 events.removeFirst();
             }
         }
-        passports.dropUnwritten(notes.stampCount());
+        passports.dropUnwritten(batch.stampCount());
         return true;
     }
 
@@ -220,11 +220,11 @@ public final class Recorder {
      * buffered.
      */
     private void seeAgain() {
-        HistoryBatch notes = unsure;
+        HistoryBatch batch = unsure;
         unsure = null;
-        if (notes != null) {
+        if (batch != null) {
             synchronized (events) {
-                notes.blocks().forEach(block -> blocks.add(block.hash()));
+                batch.blocks().forEach(block -> blocks.add(block.hash()));
             }
         }
     }
@@ -233,7 +233,7 @@ public final class Recorder {
     private void dropKept(BlockHash now) {
         long newest = store.newestMillis(now);
         Map<String, String> said = new HashMap<>();
-        for (PublishedEvent kept : store.told(now, newest - OVERLAP_MILLIS, newest, 0, MAX_WAITING)) {
+        for (PublishedEvent kept : store.events(now, newest - OVERLAP_MILLIS, newest, 0, MAX_WAITING)) {
             EventKey saying = EventKey.of(kept);
             said.put(saying.subject(), saying.what());
         }
@@ -259,7 +259,7 @@ public final class Recorder {
         if (passports.unwritten(1).isEmpty()) {
             return;
         }
-        Map<TransactionId, List<Stamp>> kept = store.newestStamps(MAX_WAITING);
+        Map<TransactionId, List<TransactionObservation>> kept = store.newestStamps(MAX_WAITING);
         passports.dropUnwritten(
                 entry -> kept.getOrDefault(entry.id(), List.of()).stream().anyMatch(entry.stamp()::isSameAs));
     }

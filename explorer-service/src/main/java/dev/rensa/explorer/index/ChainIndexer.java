@@ -67,8 +67,8 @@ public final class ChainIndexer {
     }
 
     /**
-     * Why the last step could not bring the index forward although a node with a better chain answers; empty if it could. For the
-     * thread that takes the steps.
+     * Why the last step could not bring the index forward although a node with a better chain answers; empty if it
+     * could. For the thread that takes the steps.
      */
     public Optional<String> obstacle() {
         return Optional.ofNullable(obstacle).map(Obstacle::reason);
@@ -84,7 +84,7 @@ public final class ChainIndexer {
         try {
             return stepWithBestNode();
         } catch (DatabaseException e) {
-            tell(State.FAILED, progress.height(), progress.targetHeight(), String.valueOf(e.getMessage()));
+            report(State.FAILED, progress.height(), progress.targetHeight(), String.valueOf(e.getMessage()));
             throw e;
         }
     }
@@ -112,7 +112,7 @@ public final class ChainIndexer {
         }
         // Read again: a step that failed may have begun the index before.
         long height = store.cursor().map(IndexCursor::height).orElse(-1L);
-        tell(State.WAITING, height, progress.targetHeight(), trouble);
+        report(State.WAITING, height, progress.targetHeight(), trouble);
         return false;
     }
 
@@ -136,13 +136,13 @@ public final class ChainIndexer {
 
     private boolean follow(Report report, ObservedNode client) {
         Head head = report.head();
-        if (!store.mayWrite() && !mayBuildAnew(report)) {
-            tellFollowing(report);
+        if (!store.mayWrite() && !mayRebuild(report)) {
+            reportFollowing(report);
             return false;
         }
         Optional<IndexCursor> found = cursorFor(report, client);
         if (found.isEmpty()) {
-            tellFollowing(report);
+            reportFollowing(report);
             return false;
         }
         if (rebuildWanted.get() && obstacle == null) {
@@ -150,12 +150,12 @@ public final class ChainIndexer {
         }
         IndexCursor cursor = found.get();
         if (cursor.hash().equals(head.hash())) {
-            tell(State.CURRENT, cursor.height(), head.height(), "the best chain is indexed");
+            report(State.CURRENT, cursor.height(), head.height(), "the best chain is indexed");
             return false;
         }
         requireNextBlock(report, cursor);
         String source = "blocks are fetched from " + report.status().name();
-        tell(State.CATCHING_UP, cursor.height(), head.height(), source);
+        report(State.CATCHING_UP, cursor.height(), head.height(), source);
         long keep = cursor.height();
         List<Block> page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         if (page.isEmpty() || !page.getFirst().header().parent().equals(cursor.hash())) {
@@ -163,12 +163,12 @@ public final class ChainIndexer {
             page = keep < head.height() ? run.page(client, keep + 1) : List.of();
         }
         if (page.isEmpty() && keep < head.height()) {
-            throw new NodeUnavailableException("node " + report.status().name() + " does not provide block " + (keep + 1)
-                    + ", although it says that its chain ends at " + head.height());
+            throw new NodeUnavailableException("node " + report.status().name() + " does not provide block "
+                    + (keep + 1) + ", although it says that its chain ends at " + head.height());
         }
         List<ConnectedBlock> batch = connect(page, keep, cursor);
         if (batch.isEmpty()) {
-            // The node changed its branch between two answers, or is behind what others had told.
+            // The node changed its branch between two answers, or is behind what others reported.
             return false;
         }
         Block last = page.getLast();
@@ -181,7 +181,7 @@ public final class ChainIndexer {
         }
         speed.count(batch);
         boolean done = last.hash().equals(head.hash());
-        tell(
+        report(
                 done ? State.CURRENT : State.CATCHING_UP,
                 last.height(),
                 head.height(),
@@ -203,16 +203,16 @@ public final class ChainIndexer {
     }
 
     /** The index is discarded only if the node can provide all blocks again. */
-    private boolean mayBuildAnew(Report report) {
+    private boolean mayRebuild(Report report) {
         return rebuildWanted.get() && report.baseHeight() == 0;
     }
 
     /** Another explorer on the same database writes: what it has written is shown here too. */
-    private void tellFollowing(Report report) {
+    private void reportFollowing(Report report) {
         Optional<IndexCursor> cursor = store.cursor();
         long height = cursor.map(IndexCursor::height).orElse(-1L);
         if (cursor.isPresent() && !cursor.get().network().equals(report.network())) {
-            tell(
+            report(
                     State.WAITING,
                     height,
                     report.head().height(),
@@ -221,7 +221,7 @@ public final class ChainIndexer {
         }
         boolean current =
                 cursor.isPresent() && cursor.get().hash().equals(report.head().hash());
-        tell(
+        report(
                 current ? State.CURRENT : State.CATCHING_UP,
                 height,
                 report.head().height(),
@@ -229,7 +229,7 @@ public final class ChainIndexer {
     }
 
     /** An idle index reports that it is waiting, and why, if a better chain exists. */
-    private void tell(State state, long height, long targetHeight, String detail) {
+    private void report(State state, long height, long targetHeight, String detail) {
         Obstacle present = obstacle;
         if (present == null || state == State.CATCHING_UP || state == State.FAILED) {
             show(state, height, targetHeight, detail);
@@ -252,14 +252,14 @@ public final class ChainIndexer {
     }
 
     /**
-     * The cursor of the node's network; an index of another network gives way to a new one. Empty if another explorer has
-     * begun to write meanwhile.
+     * The cursor of the node's network; an index of another network gives way to a new one. Empty if another explorer
+     * has begun to write meanwhile.
      */
     private Optional<IndexCursor> cursorFor(Report report, ObservedNode client) {
         BlockHash network = report.network();
         Optional<IndexCursor> cursor = store.cursor();
         boolean fits = cursor.isPresent() && cursor.get().network().equals(network);
-        if (fits && !mayBuildAnew(report)) {
+        if (fits && !mayRebuild(report)) {
             return cursor;
         }
         Genesis genesis = client.genesis();
@@ -271,7 +271,7 @@ public final class ChainIndexer {
             return Optional.empty();
         }
         Optional<IndexCursor> begun = store.cursor();
-        tell(
+        report(
                 State.CATCHING_UP,
                 begun.map(IndexCursor::height).orElse(-1L),
                 progress.targetHeight(),

@@ -44,7 +44,7 @@ public interface ChainQueries {
     /** Blocks of which an account received the reward, below a height, newest first. */
     List<IndexedBlock> blocksMinedBy(PublicKey key, long belowHeight, int limit);
 
-    /** Who mined the blocks from a height on, most blocks first; block 0 was nobody's. */
+    /** Who mined the blocks from a height on, most blocks first; block 0 has no miner. */
     List<IndexedMiner> miners(long fromHeight, int limit);
 
     /** Accounts with activity, of which the keys lie within two bounds, both included. */

@@ -63,7 +63,8 @@ final class DoubleSpendStory {
     private record Outcome(Facts facts, @Nullable String problem) {}
 
     /** Timeout for the next step. Commands to nodes last longer, so they also cover that step. */
-    static final Duration PATIENCE = Stage.STANDS.dividedBy(3).multipliedBy(2);
+    static final Duration IDLE_TIMEOUT =
+            StoryControls.COMMAND_DURATION.dividedBy(3).multipliedBy(2);
 
     private static final String MISTAKE = "An internal error occurred. The explorer's log has the details.";
 
@@ -71,7 +72,7 @@ final class DoubleSpendStory {
 
     private final StoryPlan plan;
     private final StoryAccounts accounts;
-    private final Stage stage;
+    private final StoryControls stage;
     private final StorySteps steps;
     private final LongSupplier nanoClock;
 
@@ -87,10 +88,14 @@ final class DoubleSpendStory {
     private int working;
 
     DoubleSpendStory(
-            StoryPlan plan, LabOrders orders, NodeDirectory directory, StoryAccounts accounts, LongSupplier nanoClock) {
+            StoryPlan plan,
+            LabCommands orders,
+            NodeDirectory directory,
+            StoryAccounts accounts,
+            LongSupplier nanoClock) {
         this.plan = plan;
         this.accounts = accounts;
-        this.stage = new Stage(plan, orders, directory);
+        this.stage = new StoryControls(plan, orders, directory);
         this.steps = new StorySteps(plan, orders, stage, accounts, this::wasEnded);
         this.nanoClock = nanoClock;
         this.touchedNanos = nanoClock.getAsLong();
@@ -120,7 +125,7 @@ final class DoubleSpendStory {
     }
 
     private static List<String> names(List<NodeView> nodes) {
-        return nodes.stream().map(LabOrders::nameOf).toList();
+        return nodes.stream().map(LabCommands::nameOf).toList();
     }
 
     /** Whether the story has ended and no work is in progress. */
@@ -192,15 +197,15 @@ final class DoubleSpendStory {
     }
 
     /** Cancels the story if the wait for its next step has timed out. */
-    void endIfLeft() {
+    void endIfAbandoned() {
         end(
-                this::isLeft,
-                "Nobody took the next step within " + PATIENCE.toMinutes()
+                this::isAbandoned,
+                "Nobody took the next step within " + IDLE_TIMEOUT.toMinutes()
                         + " minutes, so the story was ended: links are restored and miners resume.");
     }
 
-    private synchronized boolean isLeft() {
-        return state == State.READY && nanoClock.getAsLong() - touchedNanos >= PATIENCE.toNanos();
+    private synchronized boolean isAbandoned() {
+        return state == State.READY && nanoClock.getAsLong() - touchedNanos >= IDLE_TIMEOUT.toNanos();
     }
 
     private void end(BooleanSupplier condition, @Nullable String why) {

@@ -35,7 +35,7 @@ public interface LabNode extends AutoCloseable {
     void stopMining(Optional<Long> forSeconds) throws NodeRefusalException;
 
     /** Mines at once; takes as long as the blocks take, two minutes at most. */
-    MinedView mine(MineRequest wish) throws NodeRefusalException;
+    MinedView mine(MineRequest request) throws NodeRefusalException;
 
     /** Frees the connections; later calls fail. */
     @Override

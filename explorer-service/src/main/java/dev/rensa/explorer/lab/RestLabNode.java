@@ -87,12 +87,12 @@ public final class RestLabNode implements LabNode {
     }
 
     @Override
-    public MinedView mine(MineRequest wish) throws NodeRefusalException {
-        return miningCalls.await(() -> miningApi.mine(wish));
+    public MinedView mine(MineRequest request) throws NodeRefusalException {
+        return miningCalls.await(() -> miningApi.mine(request));
     }
 
     @Override
     public void close() {
-calls.close(publicApi, api, miningApi, validatorApi);
+        calls.close(publicApi, api, miningApi, validatorApi);
     }
 }

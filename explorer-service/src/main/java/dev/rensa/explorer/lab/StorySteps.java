@@ -33,8 +33,8 @@ final class StorySteps {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final StoryPlan plan;
-    private final LabOrders orders;
-    private final Stage stage;
+    private final LabCommands orders;
+    private final StoryControls stage;
     private final StoryAccounts accounts;
     private final BooleanSupplier ended;
 
@@ -43,7 +43,7 @@ final class StorySteps {
      *
      * @param ended whether it was ended meanwhile, so that nothing is worth waiting for
      */
-    StorySteps(StoryPlan plan, LabOrders orders, Stage stage, StoryAccounts accounts, BooleanSupplier ended) {
+    StorySteps(StoryPlan plan, LabCommands orders, StoryControls stage, StoryAccounts accounts, BooleanSupplier ended) {
         this.plan = plan;
         this.orders = orders;
         this.stage = stage;
@@ -58,7 +58,7 @@ final class StorySteps {
             return heal(facts);
         }
         // Steps can be minutes apart, and earlier commands expire.
-        stage.restMiners();
+        stage.pauseMiners();
         if (step == DoubleSpendStory.Step.FUND) {
             return fund(facts);
         }
@@ -70,8 +70,7 @@ final class StorySteps {
         };
     }
 
-    private Facts fund(Facts facts)
-            throws StoryFailedException, NodeRefusalException, InterruptedException {
+    private Facts fund(Facts facts) throws StoryFailedException, NodeRefusalException, InterruptedException {
         for (int i = 0; i < FUNDING_TRIES; i++) {
             MinedBlockView block = mineOne();
             long amount = accounts.amountAt(block.height());
@@ -93,7 +92,7 @@ final class StorySteps {
                 .mine(new MineRequest(accounts.attackerAddress(), 1))
                 .blocks();
         if (blocks == null || blocks.isEmpty()) {
-            throw new NodeUnavailableException("node " + LabOrders.nameOf(attacker) + " says that it mined no block");
+            throw new NodeUnavailableException("node " + LabCommands.nameOf(attacker) + " says that it mined no block");
         }
         return blocks.getFirst();
     }
@@ -122,10 +121,10 @@ final class StorySteps {
     }
 
     private Facts mine(Facts facts) throws StoryFailedException {
-        Map<NodeView, LabOrders.Order> both = new LinkedHashMap<>();
+        Map<NodeView, LabCommands.Order> both = new LinkedHashMap<>();
         both.put(plan.honest().getFirst(), it -> it.mine(new MineRequest(null, plan.confirmations())));
         both.put(plan.attackers().getFirst(), it -> it.mine(new MineRequest(null, plan.attackerBlocks())));
-        for (OrderReport report : orders.give(both)) {
+        for (OrderReport report : orders.send(both)) {
             if (!report.done()) {
                 throw new StoryFailedException("Node " + report.name() + " did not mine: " + report.detail());
             }

@@ -17,7 +17,7 @@ final class BlockPages {
      * Decodes consecutive blocks.
      *
      * @param fromHeight height that the first one must have
-     * @throws NodeUnavailableException if they are malformed, do not link, or bear other transactions than their headers say
+     * @throws NodeUnavailableException if they are malformed, do not link, or do not match their headers
      */
     static List<Block> decode(byte[] packed, long fromHeight, URI node) {
         List<Block> blocks = new ArrayList<>();
@@ -37,7 +37,8 @@ final class BlockPages {
                 blocks.add(block);
             }
         } catch (MalformedException e) {
-            throw new NodeUnavailableException("the blocks that " + node + " sent cannot be read: " + e.getMessage(), e);
+            throw new NodeUnavailableException(
+                    "the blocks that " + node + " sent cannot be read: " + e.getMessage(), e);
         }
         return blocks;
     }

@@ -21,7 +21,7 @@ public final class NodeDirectory {
     /** Maximum number of nodes that are remembered; beyond it the one that has been silent for longest is forgotten. */
     static final int MAX_NODES = 256;
 
-    /** How long a node that nobody follows any more is still shown: time enough to see that it went. */
+    /** How long a node that is no longer followed is still shown, so that users can see that it left. */
     static final long REMEMBER_MILLIS = 3_600_000;
 
     /**
@@ -33,7 +33,7 @@ public final class NodeDirectory {
      * How long a network may be unreachable before the explorer switches to another one. A restart must not cause a
      * switch.
      */
-    static final long NETWORK_PATIENCE_MILLIS = 60_000;
+    static final long NETWORK_TIMEOUT_MILLIS = 60_000;
 
     private final LongSupplier clock;
     private final Map<String, Entry> byIdentity = new LinkedHashMap<>();
@@ -75,8 +75,8 @@ public final class NodeDirectory {
         }
         NodeView kept = known == null ? view : view.knownSince(known.view().firstSeenMillis());
         byIdentity.put(identity, new Entry(kept, client));
-        loseOthersAt(view.url(), identity);
-        forgetBeyondBounds();
+        markReplacedAt(view.url(), identity);
+        evictOldest();
         chooseNetwork();
         return Optional.ofNullable(known).map(Entry::view);
     }
@@ -96,14 +96,14 @@ public final class NodeDirectory {
         }
     }
 
-    /** Notes that an address is followed no more. */
+    /** Records that an address is no longer followed. */
     synchronized void release(URI url, String reason) {
         byIdentity.remove(url.toString());
         byIdentity.replaceAll((identity, entry) ->
                 entry.view().url().equals(url) ? new Entry(entry.view().lost(reason), entry.client()) : entry);
     }
 
-    private void loseOthersAt(URI url, String identity) {
+    private void markReplacedAt(URI url, String identity) {
         byIdentity.replaceAll((other, entry) -> other.equals(identity)
                         || !entry.view().url().equals(url)
                         || !entry.view().reachable()
@@ -111,7 +111,7 @@ public final class NodeDirectory {
                 : new Entry(entry.view().lost("another node answers at its address now"), entry.client()));
     }
 
-    private void forgetBeyondBounds() {
+    private void evictOldest() {
         long now = clock.getAsLong();
         byIdentity
                 .values()
@@ -139,7 +139,7 @@ public final class NodeDirectory {
         }
         if (network != null && reachable.containsKey(network)) {
             networkSeenMillis = now;
-        } else if (network == null || now - networkSeenMillis > NETWORK_PATIENCE_MILLIS) {
+        } else if (network == null || now - networkSeenMillis > NETWORK_TIMEOUT_MILLIS) {
             reachable.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(most -> {
                 network = most.getKey();
                 networkSeenMillis = now;

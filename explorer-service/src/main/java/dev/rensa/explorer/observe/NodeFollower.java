@@ -100,7 +100,7 @@ final class NodeFollower implements AutoCloseable {
             view = ask(previous);
             lastContact = view.reachable() ? Contact.ANSWERED : Contact.FAILED;
             NodeView elsewhere;
-            // The address may have been released during the request. Recording it then would list it for ever.
+            // The address may have been released during the request. Recording it then would list it permanently.
             synchronized (this) {
                 if (closed.get()) {
                     return;

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 public final class NodeWatch implements AutoCloseable {
 
     private final NodePool<NodeFollower> followers;
-private final NodeDirectory directory;
-private final AtomicBoolean discovering = new AtomicBoolean();
+    private final NodeDirectory directory;
+    private final AtomicBoolean discovering = new AtomicBoolean();
 
     /**
      * Creates a watch without followers.
@@ -33,17 +33,23 @@ private final AtomicBoolean discovering = new AtomicBoolean();
             Executor executor,
             LongSupplier clock) {
         this.directory = directory;
-this.followers = new NodePool<>(sources, url -> new NodeFollower(clients.apply(url), eventStreams.apply(url), directory, listener, executor, clock), this::remove, Duration.ZERO, clock);
+        this.followers = new NodePool<>(
+                sources,
+                url -> new NodeFollower(
+                        clients.apply(url), eventStreams.apply(url), directory, listener, executor, clock),
+                this::remove,
+                Duration.ZERO,
+                clock);
     }
 
     /** Discovers the current nodes and follows them. Returns immediately if another run is in progress. */
-    public void lookForNodes() {
+    public void discoverNodes() {
         if (!discovering.compareAndSet(false, true)) {
             return;
         }
         try {
             followers.refresh(NodeFollower::lastContact);
-pollAll();
+            pollAll();
         } finally {
             discovering.set(false);
         }
@@ -54,24 +60,24 @@ pollAll();
         return followers.clients().stream().anyMatch(follower -> follower.lastContact() == Contact.ANSWERED);
     }
 
-    /** Asks every node for its status, each on its own thread. */
+    /** Polls the status of every node, each on its own thread. */
     public void pollAll() {
         followers.clients().forEach(NodeFollower::requestPoll);
     }
 
-    /** Names in the configuration that do not resolve, each with a sentence why. */
+    /** Names in the configuration that do not resolve, each with the reason. */
     public Map<String, String> troubles() {
         return followers.troubles();
     }
 
     private void remove(URI url, NodeFollower follower) {
-follower.close();
-followers.clients().forEach(other -> other.takeOver(url));
-directory.release(url, "its address is no longer listed, neither in the configuration nor by DNS");
+        follower.close();
+        followers.clients().forEach(other -> other.takeOver(url));
+        directory.release(url, "its address is no longer listed, neither in the configuration nor by DNS");
     }
 
     @Override
     public void close() {
-followers.clients().forEach(NodeFollower::close);
+        followers.clients().forEach(NodeFollower::close);
     }
 }

@@ -19,7 +19,7 @@ final class ValidatorReportCheck {
 
     private ValidatorReportCheck() {}
 
-    static boolean isSound(ValidatorsView view) {
+    static boolean isValid(ValidatorsView view) {
         List<ValidatorView> validators = view.validators();
         List<EvidenceView> evidence = view.evidence();
         String problem = view.problem();

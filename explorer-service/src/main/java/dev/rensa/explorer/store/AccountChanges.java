@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * What a run of blocks changes in accounts, summed up so that each account is written once. The same sums with the
- * opposite sign take the blocks back.
+ * opposite sign undo the blocks.
  */
 final class AccountChanges {
 
@@ -50,7 +50,7 @@ final class AccountChanges {
                     .collect(Collectors.joining(", "));
 
     /** Deletes accounts that only the undone blocks used, because a rebuilt index would not contain them. */
-    private static final String FORGET_UNTOUCHED = """
+    private static final String DELETE_UNUSED = """
         DELETE FROM account
         WHERE key = ? AND sent_count = 0 AND received_count = 0 AND mined_count = 0 AND allocated = 0
         """;
@@ -102,9 +102,9 @@ final class AccountChanges {
         write(sql, 1);
     }
 
-    void takeBack(Sql sql) throws SQLException {
+    void undo(Sql sql) throws SQLException {
         write(sql, -1);
-        sql.batch(FORGET_UNTOUCHED, changes.keySet(), key -> Sql.values(key.toBytes()));
+        sql.batch(DELETE_UNUSED, changes.keySet(), key -> Sql.values(key.toBytes()));
     }
 
     private void write(Sql sql, int sign) throws SQLException {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.TransactionObservation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +31,7 @@ final class HistoryJson {
         }
     }
 
-    static String stamps(List<Stamp> stamps) {
+    static String stamps(List<TransactionObservation> stamps) {
         return write(stamps.stream()
                 .map(stamp -> Arrays.asList(
                         stamp.nodeKey(),
@@ -44,11 +44,11 @@ final class HistoryJson {
                 .toList());
     }
 
-    static List<Stamp> stamps(String json) {
+    static List<TransactionObservation> stamps(String json) {
         try {
-            List<Stamp> stamps = new ArrayList<>();
+            List<TransactionObservation> stamps = new ArrayList<>();
             for (JsonNode stamp : JSON.readTree(json)) {
-                stamps.add(new Stamp(
+                stamps.add(new TransactionObservation(
                         stamp.get(0).asText(),
                         stamp.get(1).asText(),
                         stamp.get(2).asLong(),

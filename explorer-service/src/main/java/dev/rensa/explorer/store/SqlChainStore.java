@@ -101,7 +101,7 @@ public final class SqlChainStore implements ChainStore {
                 return false;
             }
             if (keepHeight < from.height()) {
-                takeBack(sql, keepHeight);
+                undo(sql, keepHeight);
             }
             insertBlocks(sql, blocks);
             insertTransactions(sql, blocks);
@@ -118,7 +118,7 @@ public final class SqlChainStore implements ChainStore {
         connected.block().transactions().forEach(changes::transfer);
     }
 
-    private static void takeBack(Sql sql, long keepHeight) throws SQLException {
+    private static void undo(Sql sql, long keepHeight) throws SQLException {
         AccountChanges changes = new AccountChanges();
         long firstPlace = Place.of(keepHeight + 1, 0);
         sql.forEach(
@@ -129,7 +129,7 @@ public final class SqlChainStore implements ChainStore {
                 "SELECT miner, subsidy + fees FROM block WHERE height > ?",
                 row -> changes.mined(PublicKey.of(row.getBytes(1)), row.getLong(2)),
                 keepHeight);
-        changes.takeBack(sql);
+        changes.undo(sql);
         sql.update("DELETE FROM transfer WHERE place >= ?", firstPlace);
         sql.update("DELETE FROM block WHERE height > ?", keepHeight);
     }

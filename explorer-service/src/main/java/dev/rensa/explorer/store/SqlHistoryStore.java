@@ -4,7 +4,7 @@ import dev.rensa.explorer.history.Bounds;
 import dev.rensa.explorer.history.HistoryBatch;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.PublishedEvent;
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -31,13 +31,13 @@ public final class SqlHistoryStore implements HistoryStore {
     private static final List<String> TABLES = List.of("told", "seen_block", "passport_page");
 
     /** Rows per table that one cleanup batch examines. */
-    private static final int FORGET_AT_ONCE = 2_000;
+    private static final int DELETE_BATCH_ROWS = 2_000;
 
     /**
      * Rows per table that a write may delete in addition to twice those it adds. This removes expired rows under low
      * load.
      */
-    private static final int FORGET_BESIDE = 100;
+    private static final int EXTRA_DELETE_ROWS = 100;
 
     /**
      * Maximum number of pages of one passport that are read: a bound on what a transaction that flaps for days costs.
@@ -49,18 +49,18 @@ public final class SqlHistoryStore implements HistoryStore {
         WHERE network = ? AND hash = ?
         """;
 
-    private static final String NAME_NOTES = """
+    private static final String RECORD_BATCH_ID = """
         INSERT INTO last_notes (id, notes) VALUES (1, ?)
         ON CONFLICT (id) DO UPDATE SET notes = excluded.notes WHERE last_notes.notes <> excluded.notes
         """;
 
-    private static final String FORGET = """
+    private static final String DELETE_OLD = """
         DELETE FROM {table} WHERE number IN (
             SELECT number FROM (SELECT number, time_millis FROM {table} ORDER BY number LIMIT ?) AS oldest
             WHERE time_millis < ? OR number <= ?)
         """;
 
-    private static final String TOLD = """
+    private static final String SELECT_EVENTS = """
         SELECT number, time_millis, name, json FROM told
         WHERE network = ? AND time_millis >= ? AND time_millis <= ? AND (time_millis > ? OR number > ?) AND name <> ?
         ORDER BY time_millis, number LIMIT ?
@@ -91,19 +91,19 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     @Override
-    public boolean keep(HistoryBatch notes, Bounds bounds, long term) {
+    public boolean keep(HistoryBatch batch, Bounds bounds, long term) {
         return database.writeAndGet(sql -> {
             if (!lease.renew(sql, term)) {
                 return false;
             }
             // A batch that is repeated after an unknown outcome changes no row here.
-            if (sql.update(NAME_NOTES, notes.id()) == 1) {
-                keepEvents(sql, notes);
-                keepBlocks(sql, notes);
-                keepStamps(sql, notes);
-                forget(sql, "told", bounds, 2 * notes.events().size() + FORGET_BESIDE);
-                forget(sql, "seen_block", bounds, 2 * notes.blocks().size() + FORGET_BESIDE);
-                forget(sql, "passport_page", bounds, 2 * notes.stamps().size() + FORGET_BESIDE);
+            if (sql.update(RECORD_BATCH_ID, batch.id()) == 1) {
+                insertEvents(sql, batch);
+                insertBlocks(sql, batch);
+                insertStamps(sql, batch);
+                forget(sql, "told", bounds, 2 * batch.events().size() + EXTRA_DELETE_ROWS);
+                forget(sql, "seen_block", bounds, 2 * batch.blocks().size() + EXTRA_DELETE_ROWS);
+                forget(sql, "passport_page", bounds, 2 * batch.stamps().size() + EXTRA_DELETE_ROWS);
             }
             return true;
         });
@@ -124,19 +124,19 @@ public final class SqlHistoryStore implements HistoryStore {
                 item -> Sql.values(number.incrementAndGet(), values.apply(item)));
     }
 
-    private static void keepEvents(Sql sql, HistoryBatch notes) throws SQLException {
+    private static void insertEvents(Sql sql, HistoryBatch batch) throws SQLException {
         append(
                 sql,
                 "told",
                 "network, time_millis, name, json",
-                notes.events(),
-                event -> Sql.values(notes.network().toBytes(), event.timeMillis(), event.name(), event.json()));
+                batch.events(),
+                event -> Sql.values(batch.network().toBytes(), event.timeMillis(), event.name(), event.json()));
     }
 
-    private static void keepBlocks(Sql sql, HistoryBatch notes) throws SQLException {
+    private static void insertBlocks(Sql sql, HistoryBatch batch) throws SQLException {
         List<TreeBlock> unknown = new ArrayList<>();
-        for (TreeBlock block : notes.blocks()) {
-            if (!addArrivals(sql, notes.network(), block)) {
+        for (TreeBlock block : batch.blocks()) {
+            if (!addArrivals(sql, batch.network(), block)) {
                 unknown.add(block);
             }
         }
@@ -146,7 +146,7 @@ public final class SqlHistoryStore implements HistoryStore {
                 "network, hash, parent, height, timestamp_millis, work, miner, transaction_count, time_millis, arrivals",
                 unknown,
                 block -> Sql.values(
-                        notes.network().toBytes(),
+                        batch.network().toBytes(),
                         block.hash().toBytes(),
                         block.parent().toBytes(),
                         block.height(),
@@ -154,7 +154,7 @@ public final class SqlHistoryStore implements HistoryStore {
                         block.work().toBytes(),
                         block.miner(),
                         block.transactionCount(),
-                        notes.timeMillis(),
+                        batch.timeMillis(),
                         HistoryJson.arrivals(block.arrivals())));
     }
 
@@ -170,16 +170,16 @@ public final class SqlHistoryStore implements HistoryStore {
                 == 1;
     }
 
-    private static void keepStamps(Sql sql, HistoryBatch notes) throws SQLException {
+    private static void insertStamps(Sql sql, HistoryBatch batch) throws SQLException {
         append(
                 sql,
                 "passport_page",
                 "id_order, id, time_millis, stamps",
-                notes.stamps().entrySet(),
+                batch.stamps().entrySet(),
                 page -> Sql.values(
                         Rows.order(page.getKey()),
                         page.getKey().toBytes(),
-                        notes.timeMillis(),
+                        batch.timeMillis(),
                         HistoryJson.stamps(page.getValue())));
     }
 
@@ -191,7 +191,7 @@ public final class SqlHistoryStore implements HistoryStore {
             }
             int gone = 0;
             for (String table : TABLES) {
-                gone += forget(sql, table, bounds, FORGET_AT_ONCE);
+                gone += forget(sql, table, bounds, DELETE_BATCH_ROWS);
             }
             return gone;
         });
@@ -199,7 +199,7 @@ public final class SqlHistoryStore implements HistoryStore {
 
     private static int forget(Sql sql, String table, Bounds bounds, int most) throws SQLException {
         long lastBeyond = lastNumber(sql, table) - bounds.rows();
-        return sql.update(FORGET.replace("{table}", table), most, bounds.fromMillis(), lastBeyond);
+        return sql.update(DELETE_OLD.replace("{table}", table), most, bounds.fromMillis(), lastBeyond);
     }
 
     @Override
@@ -218,14 +218,14 @@ public final class SqlHistoryStore implements HistoryStore {
 
     @Override
     public Optional<PublishedEvent> keyframe(BlockHash network, long atMillis) {
-        return database.first(KEYFRAME, SqlHistoryStore::told, network.toBytes(), atMillis, PublishedEvent.KEYFRAME);
+        return database.first(KEYFRAME, SqlHistoryStore::event, network.toBytes(), atMillis, PublishedEvent.KEYFRAME);
     }
 
     @Override
-    public List<PublishedEvent> told(BlockHash network, long fromMillis, long toMillis, long after, int limit) {
+    public List<PublishedEvent> events(BlockHash network, long fromMillis, long toMillis, long after, int limit) {
         return database.query(
-                TOLD,
-                SqlHistoryStore::told,
+                SELECT_EVENTS,
+                SqlHistoryStore::event,
                 network.toBytes(),
                 fromMillis,
                 toMillis,
@@ -235,7 +235,7 @@ public final class SqlHistoryStore implements HistoryStore {
                 limit);
     }
 
-    private static PublishedEvent told(ResultSet row) throws SQLException {
+    private static PublishedEvent event(ResultSet row) throws SQLException {
         return new PublishedEvent(
                 row.getLong("number"), row.getLong("time_millis"), row.getString("name"), row.getString("json"));
     }
@@ -274,8 +274,8 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     @Override
-    public Map<TransactionId, List<Stamp>> newestStamps(int pages) {
-        Map<TransactionId, List<Stamp>> newest = new HashMap<>();
+    public Map<TransactionId, List<TransactionObservation>> newestStamps(int pages) {
+        Map<TransactionId, List<TransactionObservation>> newest = new HashMap<>();
         database.query(
                         "SELECT id, stamps FROM passport_page ORDER BY number DESC LIMIT ?",
                         row -> Map.entry(
@@ -287,7 +287,7 @@ public final class SqlHistoryStore implements HistoryStore {
     }
 
     @Override
-    public List<Stamp> stamps(TransactionId id) {
+    public List<TransactionObservation> stamps(TransactionId id) {
         return database
                 .query(
                         "SELECT stamps FROM passport_page WHERE id_order = ? AND id = ? ORDER BY number LIMIT ?",

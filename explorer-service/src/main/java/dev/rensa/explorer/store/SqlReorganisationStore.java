@@ -19,7 +19,7 @@ public final class SqlReorganisationStore implements ReorganisationStore {
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING
             """;
 
-    private static final String FORGET = """
+    private static final String DELETE_OLD = """
             DELETE FROM reorganisation WHERE network = ? AND time_millis <
                 (SELECT time_millis FROM reorganisation WHERE network = ? ORDER BY time_millis DESC LIMIT 1 OFFSET ?)
             """;
@@ -47,7 +47,7 @@ public final class SqlReorganisationStore implements ReorganisationStore {
                     found.toHeight(),
                     found.depth(),
                     found.returned());
-            sql.update(FORGET, network, network, MAX_KEPT - 1);
+            sql.update(DELETE_OLD, network, network, MAX_KEPT - 1);
         });
     }
 

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 public final class WriterLease {
 
     /** The lease is renewed or checked after a quarter of its duration, which allows for a slow response. */
-    private static final int LOOKS = 4;
+    private static final int CHECKS_PER_LEASE = 4;
 
     private static final String RENEW = "UPDATE index_writer SET expires_at = ? + {now} WHERE id = 1 AND holder = ?";
 
-    private static final String LOOK = "SELECT holder, expires_at < {now} AS expired FROM index_writer WHERE id = 1";
+    private static final String SELECT_HOLDER =
+            "SELECT holder, expires_at < {now} AS expired FROM index_writer WHERE id = 1";
 
-    private static final String TAKE = """
+    private static final String ACQUIRE = """
             INSERT INTO index_writer (id, holder, expires_at) VALUES (1, ?, ? + {now})
             ON CONFLICT (id) DO UPDATE SET holder = excluded.holder, expires_at = excluded.expires_at
             WHERE index_writer.expires_at < {now}
@@ -45,8 +46,8 @@ public final class WriterLease {
      */
     private long term;
 
-    private boolean looked;
-    private long lookedNanos;
+    private boolean checked;
+    private long checkedNanos;
 
     /** The failure of the last check; null if the writer is known. */
     private @Nullable DatabaseException unknown;
@@ -81,21 +82,21 @@ public final class WriterLease {
             return !closed;
         }
         long now = nanoClock.getAsLong();
-        if (!looked || now - lookedNanos >= leaseMillis * 1_000_000 / LOOKS) {
+        if (!checked || now - checkedNanos >= leaseMillis * 1_000_000 / CHECKS_PER_LEASE) {
             // Also applies if the check fails, so that a failing database is not queried continuously.
-            looked = true;
-            lookedNanos = now;
-            look();
+            checked = true;
+            checkedNanos = now;
+            check();
         } else if (unknown != null) {
             throw new DatabaseException("could not determine which explorer writes to the database", unknown);
         }
         return held;
     }
 
-    private void look() {
+    private void check() {
         held = false;
         try {
-            held = lookOrTake();
+            held = checkOrAcquire();
             unknown = null;
         } catch (DatabaseException e) {
             unknown = e;
@@ -104,22 +105,22 @@ public final class WriterLease {
     }
 
     /** A read does not wait for the row lock. The row is written only if the lease can be acquired or renewed. */
-    private boolean lookOrTake() {
+    private boolean checkOrAcquire() {
         List<Holder> holders = database.query(
-                LOOK.replace("{now}", database.dialect().nowMillis()),
+                SELECT_HOLDER.replace("{now}", database.dialect().nowMillis()),
                 row -> new Holder(row.getString("holder"), row.getBoolean("expired")));
         boolean mayTake = holders.isEmpty()
                 || holders.getFirst().expired()
                 || holders.getFirst().id().equals(me);
-        return mayTake && database.writeAndGet(this::renewOrTake);
+        return mayTake && database.writeAndGet(this::renewOrAcquire);
     }
 
-    private boolean renewOrTake(Sql sql) throws SQLException {
+    private boolean renewOrAcquire(Sql sql) throws SQLException {
         if (renewed(sql)) {
             return true;
         }
         term++;
-        return sql.update(TAKE.replace("{now}", database.dialect().nowMillis()), me, leaseMillis) == 1;
+        return sql.update(ACQUIRE.replace("{now}", database.dialect().nowMillis()), me, leaseMillis) == 1;
     }
 
     /** Changes when another one may have written since this explorer held the right before. */
@@ -141,8 +142,8 @@ public final class WriterLease {
     }
 
     /** Renews the lease for a write bound to a term. Also returns false if the term has ended. */
-    synchronized boolean renew(Sql sql, long madeFor) throws SQLException {
-        return renew(sql) && term == madeFor;
+    synchronized boolean renew(Sql sql, long expectedTerm) throws SQLException {
+        return renew(sql) && term == expectedTerm;
     }
 
     private boolean renewed(Sql sql) throws SQLException {
@@ -153,7 +154,7 @@ public final class WriterLease {
      * Releases the lease permanently at shutdown, so that another explorer need not wait for it to expire. Tasks that
      * still run can no longer write.
      */
-    public synchronized void giveUp() {
+    public synchronized void release() {
         closed = true;
         if (held && database.isShared()) {
             held = false;

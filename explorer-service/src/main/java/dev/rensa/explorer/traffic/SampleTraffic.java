@@ -83,7 +83,7 @@ public final class SampleTraffic {
         String failure = nodes.isEmpty() ? "No node answers." : null;
         for (int i = 0; i < SHOPS.size() && !nodes.isEmpty(); i++) {
             try {
-                // An account keeps to one node, because that node knows its pending nonces first.
+                // An account always uses the same node, because that node knows its pending nonces first.
                 fund(genesis, SHOPS.get(i), nodes.getFirst());
                 spend(genesis, i, nodes.get(i % nodes.size()));
             } catch (NodeUnavailableException | NodeRefusalException e) {
@@ -94,8 +94,7 @@ public final class SampleTraffic {
         problem = failure;
     }
 
-    private static void fund(Genesis genesis, SampleAccount shop, ObservedNode node)
-            throws NodeRefusalException {
+    private static void fund(Genesis genesis, SampleAccount shop, ObservedNode node) throws NodeRefusalException {
         String address = shop.address(genesis);
         // A pending balance excludes incoming payments. The mempool is read first, because a block may arrive.
         boolean underWay = node.mempoolOf(SampleAccount.FAUCET.address(genesis)).transactions().stream()

@@ -19,7 +19,7 @@ public record Agreement(
     /** The state before any node has responded. */
     static final Agreement WITHOUT_NODES = new Agreement(State.NONE, 0, null, 0, List.of());
 
-    /** How the nodes' chains stand to one another. */
+    /** How the nodes' chains relate to each other. */
     public enum State {
         /** No node of the network can be reached. */
         NONE,

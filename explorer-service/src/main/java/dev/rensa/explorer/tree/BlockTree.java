@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The recent blocks of all nodes, by hash. Not safe for threads: {@link TreeKeeper} guards it. */
+/** The recent blocks of all nodes, by hash. Not safe for threads: {@link TreeTracker} guards it. */
 final class BlockTree {
 
     /** How far below the best height blocks are kept: at 5 s a block a quarter of an hour, enough to watch a split. */

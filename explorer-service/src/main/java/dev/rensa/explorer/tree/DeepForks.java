@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 final class DeepForks {
 
     /** Interval between searches for one node's fork. A search takes about thirty small requests. */
-    private static final long LOOK_EVERY_MILLIS = 10_000;
+    private static final long SEARCH_INTERVAL_MILLIS = 10_000;
 
-    /** More nodes than are ever followed; beyond it everything is looked for again. */
+    /** More nodes than are ever followed; beyond it all forks are searched again. */
     private static final int MAX_NODES = 1_000;
 
     private final LongSupplier clock;
@@ -38,7 +38,7 @@ final class DeepForks {
         lookedMillis.clear();
     }
 
-    /** Looks where a node's chain leaves the best one, unless the tree shows that or it was looked for a moment ago. */
+    /** Finds where a node's chain leaves the best one, unless the tree shows it or it was searched recently. */
     void look(Report own, ObservedNode client, Report best, ObservedNode bestClient, TreeSnapshot tree) {
         String key = own.status().nodeKey();
         if (tree.lastCommon(best.head().hash(), own.head().hash()).isPresent()) {
@@ -48,7 +48,7 @@ final class DeepForks {
         }
         long now = clock.getAsLong();
         Long looked = lookedMillis.get(key);
-        if (looked != null && now - looked < LOOK_EVERY_MILLIS) {
+        if (looked != null && now - looked < SEARCH_INTERVAL_MILLIS) {
             return;
         }
         if (lookedMillis.size() > MAX_NODES) {

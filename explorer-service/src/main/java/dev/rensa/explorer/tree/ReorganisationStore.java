@@ -9,7 +9,7 @@ public interface ReorganisationStore {
     /** Maximum number of records. The oldest are deleted. One reorganisation per minute reaches it in a week. */
     int MAX_KEPT = 10_000;
 
-    /** Keeps one, unless the same node's change of the same moment is kept already. */
+    /** Stores one, unless this node has one with the same time. */
     void add(Reorganisation reorganisation);
 
     /**

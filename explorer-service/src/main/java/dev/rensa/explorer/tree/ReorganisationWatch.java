@@ -95,7 +95,7 @@ public final class ReorganisationWatch implements ObservationListener {
                         null)));
     }
 
-    /** An event that comes late tells of a change that polling found before it. */
+    /** A late event reports a change that polling has already found. */
     private void tell(Reorganisation change) {
         Polled key = new Polled(change.nodeKey(), change.from(), change.to());
         synchronized (polled) {

@@ -9,7 +9,7 @@ public interface TreeListener {
     /** A block became the tip of a watched node for the first time. */
     default void blockSeen(TreeBlock block) {}
 
-    /** A watched node took a block for its tip; told once for each of them, and after {@link #blockSeen} for the first. */
+    /** A watched node made a block its tip. Called once per node, and after {@link #blockSeen} for the first. */
     default void blockArrived(TreeBlock block, String nodeKey, long millis) {}
 
     /** The agreement state changed, or the nodes are split into different groups. */

@@ -7,7 +7,7 @@ import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.TraceReader;
 import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.ValidatorsReader;
-import dev.rensa.explorer.lab.StoryBook;
+import dev.rensa.explorer.lab.StoryRunner;
 import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.service.http.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
@@ -28,7 +28,7 @@ public class LabPages {
 
     private final PageRenderer desk;
     private final LabReader lab;
-    private final StoryBook stories;
+    private final StoryRunner stories;
     private final NetworkReader network;
     private final ValidatorsReader validators;
     private final Pictures pictures;
@@ -37,7 +37,7 @@ public class LabPages {
     LabPages(
             PageRenderer desk,
             LabReader lab,
-            StoryBook stories,
+            StoryRunner stories,
             NetworkReader network,
             ValidatorsReader validators,
             Pictures pictures,

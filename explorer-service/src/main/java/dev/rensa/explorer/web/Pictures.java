@@ -4,7 +4,7 @@ import dev.rensa.explorer.api.ChainReader;
 import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.TransactionTrace;
 import dev.rensa.explorer.api.TreeInfo;
-import dev.rensa.explorer.link.LinkBook;
+import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;
@@ -22,9 +22,9 @@ class Pictures {
 
     private final NetworkReader network;
     private final ChainReader chain;
-    private final LinkBook links;
+    private final LinkRegistry links;
 
-    Pictures(NetworkReader network, ChainReader chain, LinkBook links) {
+    Pictures(NetworkReader network, ChainReader chain, LinkRegistry links) {
         this.network = network;
         this.chain = chain;
         this.links = links;

@@ -119,14 +119,14 @@ class EsploraApiTest {
         String raw = "/api/block/" + BEST.at(6).hash() + "/raw";
         String page = "/api/block/" + BEST.at(6).hash();
 
-        String forEver = get(raw).then()
+        String immutable = get(raw).then()
                 .header("Cache-Control", containsString("immutable"))
                 .extract()
                 .header("ETag");
-        String whileTip = get(page).then().extract().header("ETag");
+        String untilTipChanges = get(page).then().extract().header("ETag");
 
-        given().header("If-None-Match", forEver).get(raw).then().statusCode(304);
-        given().header("If-None-Match", whileTip).get(page).then().statusCode(304);
+        given().header("If-None-Match", immutable).get(raw).then().statusCode(304);
+        given().header("If-None-Match", untilTipChanges).get(page).then().statusCode(304);
         given().header("If-None-Match", "\"another\"").get(page).then().statusCode(200);
     }
 

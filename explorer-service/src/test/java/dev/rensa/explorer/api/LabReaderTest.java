@@ -7,8 +7,8 @@ import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.LabNode;
-import dev.rensa.explorer.lab.LabOrders;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import dev.rensa.protocol.api.LinkFaultRequest;
@@ -111,7 +111,7 @@ class LabReaderTest {
     }
 
     private LabReader readerOf(Answer answer) {
-        return new LabReader(new LabOrders(watch.directory(), _ -> new AskedNode(answer), threads), nanos::get);
+        return new LabReader(new LabCommands(watch.directory(), _ -> new AskedNode(answer), threads), nanos::get);
     }
 
     private interface Answer {

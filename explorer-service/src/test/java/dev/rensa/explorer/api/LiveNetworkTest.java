@@ -12,7 +12,7 @@ import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.observe.NodeView;
-import dev.rensa.explorer.passport.PassportBook;
+import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.tree.Agreement;
 import java.net.URI;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class LiveNetworkTest {
                 store,
                 () -> Optional.of(TestNetwork.HASH),
                 () -> watch.tree().snapshot(),
-                new PassportBook(0),
+                new PassportCache(0),
                 System::currentTimeMillis,
                 new Recorder.Limits(3_600_000, 1_000));
         live = new LiveNetwork(new LiveEvents(new ObjectMapper(), InstantSource.system()), recorder, watch.directory());
@@ -108,7 +108,7 @@ class LiveNetworkTest {
 
     private List<String> told(String name) {
         recorder.write();
-        return store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 100).stream()
+        return store.events(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 100).stream()
                 .filter(event -> event.name().equals(name))
                 .map(PublishedEvent::json)
                 .toList();

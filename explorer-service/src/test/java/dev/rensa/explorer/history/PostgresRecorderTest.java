@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.index.TestDatabase;
-import dev.rensa.explorer.passport.PassportBook;
+import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.service.database.DatabaseException;
 import java.time.Duration;
 import java.util.List;
@@ -108,7 +108,7 @@ class PostgresRecorderTest extends RecorderTest {
     void shouldTellNothingTwiceThatAnotherOneKeptWhileTheDatabaseWasAwayForThisOne() {
         TestDatabase own = TestDatabase.of(source);
         TestDatabase others = TestDatabase.of(source);
-        PassportBook otherBook = new PassportBook(10);
+        PassportCache otherBook = new PassportCache(10);
         Recorder returning = recorder(own.history(LEASE, nanos::get));
         Recorder other = recorder(others.history(LEASE, nanos::get), otherBook);
         tellBoth(returning, other, "before");
@@ -193,7 +193,7 @@ class PostgresRecorderTest extends RecorderTest {
 
     @Test
     void shouldAddTheStampsThatItsPredecessorDidNotKeep() {
-        PassportBook both = new PassportBook(10);
+        PassportCache both = new PassportCache(10);
         Recorder dead = explorer();
         Recorder heir = recorder(TestDatabase.of(source).history(LEASE, nanos::get), both);
         dead.told("before", "{}");

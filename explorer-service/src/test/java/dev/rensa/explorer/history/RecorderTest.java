@@ -9,8 +9,8 @@ import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.TestDatabase;
 import dev.rensa.explorer.observe.NodeView;
-import dev.rensa.explorer.passport.PassportBook;
-import dev.rensa.explorer.passport.Stamp;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.passport.TransactionObservation;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -43,7 +43,7 @@ class RecorderTest {
     final AtomicLong clock = new AtomicLong(HOUR);
     private final TestWatch watch =
             new TestWatch(new FakeNode(1, TestChain.start().withEmpty(3)));
-    final PassportBook passports = new PassportBook(10);
+    final PassportCache passports = new PassportCache(10);
     private TestDatabase database;
     private HistoryStore store;
     private Recorder recorder;
@@ -68,15 +68,16 @@ class RecorderTest {
         recorder.told(PublishedEvent.KEYFRAME, "{}");
         recorder.write();
 
-        List<PublishedEvent> first = store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 3);
+        List<PublishedEvent> first = store.events(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 3);
         PublishedEvent last = first.getLast();
-        List<PublishedEvent> rest = store.told(TestNetwork.HASH, last.timeMillis(), Long.MAX_VALUE, last.number(), 10);
+        List<PublishedEvent> rest =
+                store.events(TestNetwork.HASH, last.timeMillis(), Long.MAX_VALUE, last.number(), 10);
         assertThat(first.stream().map(PublishedEvent::json)).containsExactly("{\"i\":1}", "{\"i\":2}", "{\"i\":3}");
         assertThat(rest.stream().map(PublishedEvent::json)).containsExactly("{\"i\":4}", "{\"i\":5}");
-        assertThat(store.told(TestNetwork.HASH, HOUR, HOUR, 0, 10)).hasSize(1);
+        assertThat(store.events(TestNetwork.HASH, HOUR, HOUR, 0, 10)).hasSize(1);
         assertThat(store.keyframe(TestNetwork.HASH, clock.get())).isPresent();
         assertThat(store.keyframe(TestNetwork.HASH, HOUR)).isEmpty();
-        assertThat(store.told(BlockHash.ZERO, 0, Long.MAX_VALUE, 0, 10)).isEmpty();
+        assertThat(store.events(BlockHash.ZERO, 0, Long.MAX_VALUE, 0, 10)).isEmpty();
         assertThat(store.oldestMillis(TestNetwork.HASH)).contains(HOUR);
     }
 
@@ -117,9 +118,9 @@ class RecorderTest {
         recorder.write();
         recorder.write();
 
-        List<Stamp> kept = store.stamps(TransactionId.fromHex(ID));
+        List<TransactionObservation> kept = store.stamps(TransactionId.fromHex(ID));
         assertThat(kept).isEqualTo(passports.stamps(TransactionId.fromHex(ID)));
-        assertThat(kept.stream().map(Stamp::state)).containsExactly("pending", "evicted");
+        assertThat(kept.stream().map(TransactionObservation::state)).containsExactly("pending", "evicted");
         assertThat(kept.getLast().code()).isEqualTo("mempool-full");
         assertThat(passports.unwritten(10)).isEmpty();
     }
@@ -241,7 +242,7 @@ class RecorderTest {
     }
 
     List<String> names() {
-        return store.told(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 10).stream()
+        return store.events(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 10).stream()
                 .map(PublishedEvent::name)
                 .toList();
     }
@@ -254,17 +255,17 @@ class RecorderTest {
         return recorder(into, passports, limits);
     }
 
-    Recorder recorder(HistoryStore into, PassportBook stamped) {
+    Recorder recorder(HistoryStore into, PassportCache stamped) {
         return recorder(into, stamped, limits());
     }
 
-    private Recorder recorder(HistoryStore into, PassportBook stamped, Recorder.Limits limits) {
+    private Recorder recorder(HistoryStore into, PassportCache stamped, Recorder.Limits limits) {
         return new Recorder(
                 into, () -> Optional.of(TestNetwork.HASH), () -> watch.tree().snapshot(), stamped, clock::get, limits);
     }
 
     /** A node tells that it has the transaction of this number; its own clock goes as it likes. */
-    void stamp(PassportBook into, int number) {
+    void stamp(PassportCache into, int number) {
         NodeView node = watch.directory().views().getFirst();
         long nodeMillis = clock.get() + node.clockOffsetMillis();
         into.transactionChanged(

@@ -133,7 +133,7 @@ class SharedDatabaseTest {
         assertThat(stopped.isMine()).isTrue();
         assertThat(stopped.isHeld()).isTrue();
 
-        stopped.giveUp();
+        stopped.release();
 
         nanos.addAndGet(LEASE.toNanos());
         assertThat(stopped.isMine()).isFalse();

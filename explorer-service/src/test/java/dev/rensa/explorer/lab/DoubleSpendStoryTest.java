@@ -22,9 +22,9 @@ class DoubleSpendStoryTest {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final StoryNetwork network = new StoryNetwork(3);
     private final TestWatch watch = new TestWatch(network.nodes());
-    private final LabOrders orders = new LabOrders(watch.directory(), network::lab, threads);
+    private final LabCommands orders = new LabCommands(watch.directory(), network::lab, threads);
     private final AtomicLong nanos = new AtomicLong();
-    private final StoryBook book = new StoryBook(orders, watch.directory(), threads, nanos::get);
+    private final StoryRunner book = new StoryRunner(orders, watch.directory(), threads, nanos::get);
 
     @AfterEach
     void stopThreads() {
@@ -102,13 +102,13 @@ class DoubleSpendStoryTest {
         take("fund");
         take("split");
 
-        nanos.addAndGet(DoubleSpendStory.PATIENCE.toNanos() - 1);
-        book.endIfLeft();
+        nanos.addAndGet(DoubleSpendStory.IDLE_TIMEOUT.toNanos() - 1);
+        book.endIfAbandoned();
         assertThat(view().state()).isEqualTo("ready");
         assertThat(network.resting()).hasSize(3);
 
         nanos.addAndGet(1);
-        book.endIfLeft();
+        book.endIfAbandoned();
         assertThat(view().state()).isEqualTo("ended");
         assertThat(view().problem()).contains("Nobody took the next step");
         assertThat(network.cuts()).isEmpty();
@@ -122,8 +122,8 @@ class DoubleSpendStoryTest {
         take("fund");
         take("split");
 
-        assertThat(network.rests()).hasSize(6).containsOnly(Stage.STANDS.toSeconds());
-        assertThat(Stage.STANDS).isGreaterThan(DoubleSpendStory.PATIENCE);
+        assertThat(network.rests()).hasSize(6).containsOnly(StoryControls.COMMAND_DURATION.toSeconds());
+        assertThat(StoryControls.COMMAND_DURATION).isGreaterThan(DoubleSpendStory.IDLE_TIMEOUT);
     }
 
     @Test

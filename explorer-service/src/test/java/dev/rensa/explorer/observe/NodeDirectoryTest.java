@@ -85,7 +85,7 @@ class NodeDirectoryTest {
         seen(new FakeNode(2, TestChain.start(other), other), THERE);
         assertThat(directory.network()).contains(TestNetwork.HASH);
 
-        clock.addAndGet(NodeDirectory.NETWORK_PATIENCE_MILLIS + 1);
+        clock.addAndGet(NodeDirectory.NETWORK_TIMEOUT_MILLIS + 1);
         seen(new FakeNode(2, TestChain.start(other), other), THERE);
         assertThat(directory.network()).contains(other.networkHash());
     }

@@ -66,7 +66,7 @@ class NodeWatchTest {
         listed = NEW;
         look();
         assertThat(seenAt).as("one address reports the node").containsOnly(SEED);
-        watch.lookForNodes();
+        watch.discoverNodes();
 
         assertOnlyTheNewAddress();
     }
@@ -75,7 +75,7 @@ class NodeWatchTest {
     void shouldForgetAnAddressThatIsDroppedDuringItsPoll() {
         duringTimeout = () -> {
             listed = NEW;
-            watch.lookForNodes();
+            watch.discoverNodes();
         };
         look();
         look();
@@ -91,7 +91,7 @@ class NodeWatchTest {
     }
 
     private void look() {
-        watch.lookForNodes();
+        watch.discoverNodes();
         while (!polls.isEmpty()) {
             polls.remove().run();
         }

@@ -33,7 +33,7 @@ public final class KeyRing {
     private volatile Map<String, ApiKey> activeByHash = Map.of();
 
     /**
-     * Makes a ring and reads the store.
+     * Creates a key ring and reads the store.
      *
      * @param configuredSecret secret of an administrator's key from the configuration
      * @param adminsElsewhere whether administrators may also come without a key, with a token
@@ -73,7 +73,7 @@ public final class KeyRing {
     }
 
     /**
-     * Makes a key.
+     * Creates a key.
      *
      * @throws AccessRefusedException if it is the first key and lacks the admin role, has the name of the configured
      *     key, or there are too many
@@ -115,7 +115,7 @@ public final class KeyRing {
      * Revokes a key. This takes effect immediately here, and on other replicas at their next refresh.
      *
      * @return false if there is no active key of this id
-     * @throws AccessRefusedException if nobody who may administer would be left
+     * @throws AccessRefusedException if no administrator would be left
      */
     public synchronized boolean revoke(String id, String by) {
         boolean othersAdminister = adminsElsewhere

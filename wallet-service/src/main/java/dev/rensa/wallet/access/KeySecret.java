@@ -15,7 +15,7 @@ public final class KeySecret {
     /** Shortest secret that an operator may choose, in characters. */
     public static final int MIN_LENGTH = 32;
 
-    /** Longest secret that is looked at, in characters. */
+    /** Maximum length of a secret, in characters. */
     public static final int MAX_LENGTH = 256;
 
     private static final int RANDOM_BYTES = 32;

@@ -26,7 +26,7 @@ public final class RateLimiter {
     };
 
     /**
-     * Makes a limiter.
+     * Creates a limiter.
      *
      * @param nanoTime a clock that never goes back, in nanoseconds
      */

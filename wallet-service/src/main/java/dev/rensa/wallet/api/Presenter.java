@@ -32,7 +32,7 @@ public final class Presenter {
     private final LongSupplier followedHeight;
 
     /**
-     * Makes a presenter.
+     * Creates a presenter.
      *
      * @param followedHeight height up to which transfer states reflect the chain
      * @param fallbackPrefix prefix of addresses until a node has reported the network's

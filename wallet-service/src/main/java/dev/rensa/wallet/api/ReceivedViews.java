@@ -61,7 +61,7 @@ final class ReceivedViews {
      * The search through older blocks.
      *
      * @param running whether one is under way or about to begin
-     * @param nextHeight the block that is looked at next
+     * @param nextHeight the next block to search
      * @param endHeight the last one, once it has begun
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)

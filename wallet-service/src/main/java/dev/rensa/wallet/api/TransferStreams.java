@@ -30,7 +30,7 @@ public final class TransferStreams implements AutoCloseable {
     static final int MAX_LISTENERS = 256;
 
     /** Maximum number of listeners per caller, so that one caller cannot take all slots. */
-    static final int MAX_LISTENERS_A_CALLER = 64;
+    static final int MAX_LISTENERS_PER_CALLER = 64;
 
     /** Number of events per read. */
     private static final int PAGE = 200;
@@ -101,7 +101,7 @@ public final class TransferStreams implements AutoCloseable {
         if (!hasRoom(who.name())) {
             throw new ProblemException(
                     WalletProblem.TOO_MANY_LISTENERS,
-                    "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_A_CALLER
+                    "too many event streams (the limit is " + MAX_LISTENERS + ", and " + MAX_LISTENERS_PER_CALLER
                             + " per caller): try again later");
         }
         Semaphore demand = new Semaphore(0);
@@ -126,7 +126,7 @@ public final class TransferStreams implements AutoCloseable {
 
     private boolean hasRoom(String name) {
         synchronized (listeners) {
-            return listeners.getOrDefault(name, 0) < MAX_LISTENERS_A_CALLER && listenerCount() < MAX_LISTENERS;
+            return listeners.getOrDefault(name, 0) < MAX_LISTENERS_PER_CALLER && listenerCount() < MAX_LISTENERS;
         }
     }
 

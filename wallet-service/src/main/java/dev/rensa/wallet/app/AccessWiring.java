@@ -28,7 +28,6 @@ class AccessWiring {
 
     private final WalletConfig.Access config;
     private final boolean tokens;
-    
 
     AccessWiring(
             WalletConfig config,

@@ -75,8 +75,12 @@ class EventWiring {
     @Produces
     @Singleton
     Dispatcher dispatcher(
-            WebhookStore store, TransferFeed feed, SealedTexts secrets, Sender sender, WebhookBodies bodies, Clock clock) {
-        return new Dispatcher(
-                store, feed, secrets, sender, new Retries(config.retries()), bodies::of, clock);
+            WebhookStore store,
+            TransferFeed feed,
+            SealedTexts secrets,
+            Sender sender,
+            WebhookBodies bodies,
+            Clock clock) {
+        return new Dispatcher(store, feed, secrets, sender, new Retries(config.retries()), bodies::of, clock);
     }
 }

@@ -59,7 +59,7 @@ class ScheduledJobs {
     }
 
     @Scheduled(every = "${rensa.wallet.health-interval:2s}", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void lookAtNodes() {
+    void checkNodes() {
         nodes.refresh();
     }
 
@@ -85,21 +85,21 @@ class ScheduledJobs {
 
     /** Delivers events to webhooks. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void tellWebhooks() {
+    void deliverWebhooks() {
         dispatcher.round();
     }
 
-    /** Learns of keys that another replica made or revoked. */
+    /** Loads the keys that another replica created or revoked. */
     @Scheduled(
             every = "${rensa.wallet.access.refresh-interval:5s}",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void learnKeys() {
+    void refreshKeys() {
         ring.refresh();
     }
 
     /** Checking the state locks a vault whose unlock period has expired. */
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-    void lockInTime() {
+    void lockWhenExpired() {
         vault.isLocked();
     }
 }

@@ -16,7 +16,7 @@ final class Storage {
     private final LongSupplier freeBytes;
 
     /**
-     * Makes a check.
+     * Creates a check.
      *
      * @param freeBytes free space where the database is a file of this machine; the highest number where it is not
      */

@@ -122,7 +122,7 @@ public interface WalletConfig {
     interface Webhooks {
 
         /**
-         * Hosts that may be called: a host as it stands in the URL, {@code *.} and a domain for all below it, or {@code *}
+         * Hosts that may be called: a host as written in the URL, {@code *.} and a domain for all below it, or {@code *}
          * for any. None by default.
          */
         Optional<Set<String>> allowedHosts();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Makes wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
+/** Creates wallets, adds accounts, and hands signing keys to the signer. Thread-safe. */
 @Singleton
 public final class Wallets {
 

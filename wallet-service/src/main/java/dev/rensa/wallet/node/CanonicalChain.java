@@ -19,7 +19,7 @@ import java.util.Optional;
  * <p>Responses of other nodes are checked against the best node's headers. Use an instance on one thread, for one
  * round.
  */
-public final class CanonicalChain  {
+public final class CanonicalChain {
 
     /** Every node that joined from a snapshot lacks this block, the first one above block 0. */
     private static final long FIRST_MINED = 1;
@@ -31,7 +31,7 @@ public final class CanonicalChain  {
     private long lackedUpTo;
 
     /**
-     * Makes a reader.
+     * Creates a reader.
      *
      * @param others nodes of the same network, on whatever branch
      */
@@ -126,7 +126,7 @@ public final class CanonicalChain  {
             return Optional.empty();
         }
         if (height > lackedUpTo) {
-            // It may have been mined between the two questions.
+            // It may have been mined between the two requests.
             block = best.block(height);
             if (block.isPresent()) {
                 return block;

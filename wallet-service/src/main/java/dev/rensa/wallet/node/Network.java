@@ -30,7 +30,7 @@ public record Network(
     /**
      * Blocks from the one that holds a payment to the tip, both included, after which nothing undoes the payment.
      *
-     * @param wanted how many the operator asks for where blocks are mined
+     * @param wanted the configured number where blocks are mined
      */
     public int confirmations(int wanted) {
         return isQuorum ? 1 : wanted;

@@ -36,8 +36,8 @@ public final class Nodes {
     /** Number of nodes that receive each transaction, in case one fails. */
     public static final int SUBMISSION_COPIES = 2;
 
-/** How long an address stays in use after no source lists it, because a request may be in flight. */
-static final Duration KEEP_UNLISTED = Duration.ofMinutes(1);
+    /** How long an address stays in use after no source lists it, because a request may be in flight. */
+    static final Duration KEEP_UNLISTED = Duration.ofMinutes(1);
 
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
 
@@ -48,11 +48,12 @@ static final Duration KEEP_UNLISTED = Duration.ofMinutes(1);
     private volatile @Nullable Network network;
 
     /** A pool for the wallet's nodes, which starts with the addresses that need no resolving. */
-public static NodePool<Node> pool(NodeSources sources, Function<URI, Node> client, Clock clock) {
-return new NodePool<>(sources, client, (_, node) -> node.close(), KEEP_UNLISTED, clock::millis).withFixedAddresses();
-}
+    public static NodePool<Node> pool(NodeSources sources, Function<URI, Node> client, Clock clock) {
+        return new NodePool<>(sources, client, (_, node) -> node.close(), KEEP_UNLISTED, clock::millis)
+                .withFixedAddresses();
+    }
 
-public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
+    public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
         this(() -> nodes, policy, clock);
     }
 
@@ -67,7 +68,7 @@ public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
         this.clock = clock;
     }
 
-    /** Looks at every node at once; returns when the slowest has answered or timed out. */
+    /** Checks all nodes concurrently; returns when the slowest has answered or timed out. */
     public synchronized void refresh() {
         List<Node> nodes = source.get();
         List<NodeRanking.Probe> seen = inParallel(nodes, node -> new NodeRanking.Probe(node, probe(node)));
@@ -81,8 +82,8 @@ public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
                 .filter(probe -> chosen != null && probe.health().isOf(chosen.hash()))
                 .max(Comparator.comparing(probe -> probe.health().work()))
                 .orElse(null);
-        List<NodeHealth> judged =
-                inParallel(seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best) : probe.health());
+        List<NodeHealth> judged = inParallel(
+                seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best) : probe.health());
         withoutDuplicates(judged).forEach(this::record);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
     }
@@ -149,11 +150,11 @@ public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
      *
      * @throws NodeUnavailableException if none answers
      */
-    public <T> T ask(Function<Node, T> question) {
+    public <T> T ask(Function<Node, T> request) {
         @Nullable NodeUnavailableException last = null;
         for (Node node : usable()) {
             try {
-                return question.apply(node);
+                return request.apply(node);
             } catch (NodeUnavailableException e) {
                 markFailed(node, e);
                 last = e;
@@ -166,15 +167,15 @@ public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
     }
 
     /**
-     * Asks the {@link #SUBMISSION_COPIES} best nodes at once; a further one for each that does not answer. Empty when none
-     * answers.
+     * Asks the {@link #SUBMISSION_COPIES} best nodes at once; a further one for each that does not answer. Empty when
+     * none answers.
      */
-    public <T> List<T> askSeveral(Function<Node, T> question) {
+    public <T> List<T> callSeveral(Function<Node, T> request) {
         List<Node> candidates = usable();
         List<T> answers = new ArrayList<>();
         for (int next = 0; next < candidates.size() && answers.size() < SUBMISSION_COPIES; ) {
             int end = Math.min(candidates.size(), next + SUBMISSION_COPIES - answers.size());
-            inParallel(candidates.subList(next, end), node -> askOne(node, question))
+            inParallel(candidates.subList(next, end), node -> callOne(node, request))
                     .forEach(answer -> answer.ifPresent(answers::add));
             next = end;
         }
@@ -194,9 +195,9 @@ public Nodes(List<Node> nodes, NodesPolicy policy, Clock clock) {
                         .toList());
     }
 
-    private <T> Optional<T> askOne(Node node, Function<Node, T> question) {
+    private <T> Optional<T> callOne(Node node, Function<Node, T> request) {
         try {
-            return Optional.of(question.apply(node));
+            return Optional.of(request.apply(node));
         } catch (NodeUnavailableException e) {
             markFailed(node, e);
             return Optional.empty();

@@ -32,7 +32,7 @@ public final class Faucet {
     private volatile @Nullable Wallet wallet;
 
     /**
-     * Makes a faucet.
+     * Creates a faucet.
      *
      * @param maximum most that one request gets
      * @param recipients mon for each recipient

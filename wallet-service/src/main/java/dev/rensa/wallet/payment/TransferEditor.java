@@ -24,7 +24,12 @@ public final class TransferEditor {
     private final TransferReplacements replacements;
     private final SpendingRules rules;
 
-    TransferEditor(Wallets wallets, Nodes nodes, AccountViews accounts, TransferReplacements replacements, SpendingRules rules) {
+    TransferEditor(
+            Wallets wallets,
+            Nodes nodes,
+            AccountViews accounts,
+            TransferReplacements replacements,
+            SpendingRules rules) {
         this.wallets = wallets;
         this.nodes = nodes;
         this.accounts = accounts;

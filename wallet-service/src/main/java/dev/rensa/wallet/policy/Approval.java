@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A request for a second person's approval of a transfer.
  *
  * @param network the network's block 0, in hexadecimal: it is paid there or nowhere
- * @param request what was asked for, as JSON
+ * @param request the original request, as JSON
  * @param requestHash SHA-256 of the request, in hexadecimal
  * @param state {@link #WAITING}, {@link #APPROVED} or {@link #REFUSED}
  * @param transferId the transfer that it became

@@ -10,7 +10,7 @@ public interface ApprovalStore {
     /**
      * Writes a new one; false if {@link Approval#MAX_WAITING} of its wallet wait, or one has its idempotency key.
      *
-     * @param sinceMillis those that were asked for before do not wait any more
+     * @param sinceMillis older requests no longer count as waiting
      */
     boolean add(Approval approval, long sinceMillis);
 
@@ -30,7 +30,7 @@ public interface ApprovalStore {
     /**
      * Returns a page of approvals that are waiting, or approved without a transfer, newest first.
      *
-     * @param sinceMillis without those that were asked for before
+     * @param sinceMillis omits older requests
      * @param before only older ones than the one of this id, when given
      * @param limit 1 to 1,000
      */

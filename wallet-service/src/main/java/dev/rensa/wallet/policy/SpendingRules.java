@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks payments against the policy of their wallet before anything is promised. Every method that refuses a payment
+ * Checks payments against the policy of their wallet before anything is accepted. Every method that refuses a payment
  * throws a {@link PolicyRefusalException}. Thread-safe.
  */
 @Singleton
@@ -53,7 +53,7 @@ public final class SpendingRules {
      *
      * @param approved whether somebody else approved it, if the policy wants that
      * @param name of the payment, from {@link #name}: a repeated request counts once
-     * @return what to give to {@link #release} if nothing is promised after all
+     * @return what to give to {@link #release} if the payment is not accepted
      */
     public Optional<String> pass(String wallet, Policy policy, Spending payment, boolean approved, String name) {
         requireAllowed(policy, payment);

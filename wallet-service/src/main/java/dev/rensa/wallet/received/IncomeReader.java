@@ -28,10 +28,10 @@ public final class IncomeReader {
     private final Runnable progress;
 
     /**
-     * Makes a reader.
+     * Creates a reader.
      *
      * @param subsidyAt new coins of the block at a height
-     * @param progress called between questions to the store
+     * @param progress called between queries of the store
      */
     public IncomeReader(BlockHash network, LongFunction<Amount> subsidyAt, ReceivedStore store, Runnable progress) {
         this.network = network;

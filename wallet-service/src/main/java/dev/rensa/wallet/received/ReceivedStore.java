@@ -42,7 +42,7 @@ public interface ReceivedStore {
             int limit);
 
     /** The search through older blocks that is under way, if one is. */
-    Optional<Search> search(BlockHash network);
+    Optional<SearchProgress> search(BlockHash network);
 
     /** Starts or restarts the search through older blocks. */
     void requestSearch(BlockHash network);
@@ -50,13 +50,13 @@ public interface ReceivedStore {
     /** Starts or restarts the search on every known network. */
     void requestSearches();
 
-    /** Notes that the chain must be asked which accounts of an imported wallet were used. */
+    /** Records that the chain must be asked which accounts of an imported wallet were used. */
     void requestAccountSearch(WalletId wallet);
 
     /** The wallets for which that has not been done yet. */
     List<WalletId> unsearchedWallets();
 
-    /** Notes that all used accounts of a wallet were added. */
+    /** Records that all used accounts of a wallet were added. */
     void endAccountSearch(WalletId wallet);
 
     /** Whether there is any account that could have received something. */

@@ -5,7 +5,7 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
-import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class IncomeWriter {
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
-    void writeFound(long tipHeight, Search progress) throws SQLException {
+    void writeFound(long tipHeight, SearchProgress progress) throws SQLException {
         deepEnough = tipHeight - income.confirmations() + 1;
         mine();
         String change = progress.isOver()

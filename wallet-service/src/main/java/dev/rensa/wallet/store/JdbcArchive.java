@@ -66,7 +66,7 @@ public final class JdbcArchive implements Archive {
     private final Supplier<@Nullable ReplicaId> self;
 
     /**
-     * Makes an archive.
+     * Creates an archive.
      *
      * @param self the name under which this process holds its accounts, if it does
      */
@@ -113,7 +113,7 @@ public final class JdbcArchive implements Archive {
         try {
             return database.writeAndGet(sql -> {
                 try {
-                    keepWritersOut(sql);
+                    lockTables(sql);
                     requireEmpty(sql);
                     clear(sql);
                     Writer writer = new Writer(database, sql, secrets);
@@ -137,7 +137,7 @@ public final class JdbcArchive implements Archive {
      * Blocks other writers until the restore ends. Otherwise writes between the emptiness check and the deletion would
      * be lost silently. SQLite has only one writer.
      */
-    private void keepWritersOut(Sql sql) throws SQLException {
+    private void lockTables(Sql sql) throws SQLException {
         if (database.isShared()) {
             sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
         }

@@ -9,7 +9,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
-import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.received.SearchProgress;
 import jakarta.inject.Singleton;
 import java.util.Collection;
 import java.util.List;
@@ -68,23 +68,23 @@ public final class JdbcReceivedStore implements ReceivedStore {
     }
 
     @Override
-    public Optional<Search> search(BlockHash network) {
+    public Optional<SearchProgress> search(BlockHash network) {
         return database.first(
                 "SELECT request, next_height, end_height FROM received_search WHERE network = ?",
-                row -> new Search(
+                row -> new SearchProgress(
                         row.getLong("request"), row.getLong("next_height"), Sql.nullableLong(row, "end_height")),
                 network.toHex());
     }
 
     @Override
     public void requestSearch(BlockHash network) {
-        request("VALUES (?, 1, " + Search.FIRST_HEIGHT + ")", network.toHex());
+        request("VALUES (?, 1, " + SearchProgress.FIRST_HEIGHT + ")", network.toHex());
     }
 
     @Override
     public void requestSearches() {
         // Without the condition, SQLite would parse the next clause as part of a join.
-        request("SELECT hash, 1, " + Search.FIRST_HEIGHT + " FROM network WHERE TRUE");
+        request("SELECT hash, 1, " + SearchProgress.FIRST_HEIGHT + " FROM network WHERE TRUE");
     }
 
     private void request(String rows, Object... parameters) {

@@ -7,7 +7,7 @@ import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
-import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.received.SearchProgress;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -32,7 +32,7 @@ public final class JdbcTransferStore implements TransferStore {
     private static final String OPEN =
             " WHERE network = ? AND state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')";
 
-    private static final String PROMISED = OPEN + " AND sender = ? AND (nonce IS NULL OR nonce >= ?)";
+    private static final String RESERVING = OPEN + " AND sender = ? AND (nonce IS NULL OR nonce >= ?)";
 
     private static final String HELD = " AND EXISTS (SELECT 1 FROM lane WHERE lane.network = transfer.network"
             + " AND lane.sender = transfer.sender AND lane.holder = ?)";
@@ -91,7 +91,8 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
-    public void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress) {
+    public void recordFound(
+            ReplicaId replica, BlockHash network, Income found, long tipHeight, SearchProgress progress) {
         database.fence().write(replica, sql -> new IncomeWriter(sql, network, found).writeFound(tipHeight, progress));
     }
 
@@ -141,17 +142,17 @@ public final class JdbcTransferStore implements TransferStore {
     }
 
     @Override
-    public long promised(BlockHash network, PublicKey sender, long chainNextNonce) {
+    public long reservedMon(BlockHash network, PublicKey sender, long chainNextNonce) {
         List<Object> account = List.of(network.toHex(), sender.toHex(), chainNextNonce);
         // Sums in two 32-bit halves, because the total can overflow a database integer.
         BigInteger ordered = database.first(
                         "SELECT COALESCE(SUM((amount + fee) / 4294967296), 0), COALESCE(SUM((amount + fee) %"
-                                + " 4294967296), 0) FROM transfer" + PROMISED,
+                                + " 4294967296), 0) FROM transfer" + RESERVING,
                         row -> BigInteger.valueOf(row.getLong(1)).shiftLeft(32).add(BigInteger.valueOf(row.getLong(2))),
                         account)
                 .orElse(BigInteger.ZERO);
         BigInteger raised = withFormer(
-                        PROMISED + " AND EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id)",
+                        RESERVING + " AND EXISTS (SELECT 1 FROM former_transaction WHERE transfer_id = transfer.id)",
                         account)
                 .stream()
                 .map(transfer -> BigInteger.valueOf(

@@ -172,31 +172,31 @@ final class AccountQueue {
     }
 
     /** Mon reserved by transfers that are unpaid at {@code chainNextNonce}, capped at 2⁶³ − 1. */
-    long promised(long chainNextNonce) {
-        return promise(chainNextNonce).mon();
+    long reservedMon(long chainNextNonce) {
+        return reservation(chainNextNonce).mon();
     }
 
     /** The reserved mon, excluding one transfer. */
-    long promisedToOthers(Transfer transfer, long chainNextNonce) {
-        MonSum promise = promise(chainNextNonce);
+    long reservedForOthers(Transfer transfer, long chainNextNonce) {
+        MonSum reservation = reservation(chainNextNonce);
         Long nonce = transfer.nonce();
         if (nonce != null && nonce >= chainNextNonce && isHere(nonce, transfer)) {
-            promise.subtract(transfer.cost());
+            reservation.subtract(transfer.cost());
         }
-        return promise.mon();
+        return reservation.mon();
     }
 
-    private MonSum promise(long chainNextNonce) {
+    private MonSum reservation(long chainNextNonce) {
         if (summedFrom != chainNextNonce) {
             summedFrom = chainNextNonce;
             MonSum fresh = new MonSum();
             byNonce.tailMap(chainNextNonce, true).values().forEach(transfer -> fresh.add(transfer.cost()));
             sum = fresh;
         }
-        MonSum promise = new MonSum();
-        promise.addAll(waitingCost);
-        promise.addAll(sum);
-        return promise;
+        MonSum reservation = new MonSum();
+        reservation.addAll(waitingCost);
+        reservation.addAll(sum);
+        return reservation;
     }
 
     /** The lowest nonce that is free. */

@@ -82,7 +82,7 @@ final class ChainFollower {
         return network;
     }
 
-    /** Height of the last block that was looked through, -1 before the first. */
+    /** Height of the last block that was processed, -1 before the first. */
     long height() {
         return followed.isEmpty() ? -1 : followed.lastKey();
     }
@@ -93,7 +93,7 @@ final class ChainFollower {
         return known == null ? height < height() : known.equals(hash);
     }
 
-    /** Whether the wallet has looked through the chain up to that block. Safe for every thread. */
+    /** Whether the wallet has processed the chain up to that block. Safe for every thread. */
     boolean hasFollowed(long height, String hash) {
         BlockHash known = followed.get(height);
         return known != null && known.toHex().equals(hash);

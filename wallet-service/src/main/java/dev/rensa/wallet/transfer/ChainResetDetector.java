@@ -59,7 +59,7 @@ final class ChainResetDetector {
         return shorterRounds >= ROUNDS;
     }
 
-    /** Whether the followed chain is too short for a reset to be told from a reorganisation. */
+    /** Whether the followed chain is too short for a reset to be distinguished from a reorganisation. */
     static boolean isYoung(long height) {
         return height < MIN_HEIGHT;
     }

@@ -17,14 +17,14 @@ final class ForeignSpending {
     }
 
     /** Mon reserved by committed and uncommitted transfers, capped at 2⁶³ − 1. */
-    long promised(PublicKey sender, long written) {
-        MonSum promised = new MonSum();
-        promised.add(written);
+    long reservedMon(PublicKey sender, long written) {
+        MonSum reservedMon = new MonSum();
+        reservedMon.add(written);
         MonSum unwritten = asked.get(sender);
         if (unwritten != null) {
-            promised.addAll(unwritten);
+            reservedMon.addAll(unwritten);
         }
-        return promised.mon();
+        return reservedMon.mon();
     }
 
     /** Called after the spending is committed. */

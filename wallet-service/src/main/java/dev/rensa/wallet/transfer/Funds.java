@@ -36,15 +36,15 @@ final class Funds {
     /**
      * Rejects an amount that the account cannot pay.
      *
-     * @param promised mon reserved by open transfers that the account has not paid in that view
+     * @param reservedMon mon reserved by open transfers that the account has not paid in that view
      */
-    static void requirePayable(long cost, AccountView view, long promised) {
-        long available = view.balance() - promised;
+    static void requirePayable(long cost, AccountView view, long reservedMon) {
+        long available = view.balance() - reservedMon;
         if (cost > available) {
             throw new TransferRefusedException(
                     TransferRefusedException.INSUFFICIENT_FUNDS,
                     "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
-                            + " mon has only " + Math.max(0, available) + " mon available: " + promised
+                            + " mon has only " + Math.max(0, available) + " mon available: " + reservedMon
                             + " mon are reserved for open transfers");
         }
     }

@@ -8,7 +8,7 @@ import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
-import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.received.SearchProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,30 +60,30 @@ final class HistorySearch {
      * @throws UnknownHistoryException if only blocks are left that no node has
      */
     void resume(CanonicalChain chain, ChainFollower follower) {
-        Optional<Search> asked = received.search(network.hash());
+        Optional<SearchProgress> asked = received.search(network.hash());
         if (asked.isEmpty()
                 || !writer.call(network.hash(), state -> state.leases().holdsChain())) {
             aheadOf = 0;
             return;
         }
-        Search search = asked.get();
+        SearchProgress search = asked.get();
         Long fixed = search.endHeight();
         // A chain that was reset may be shorter; the follower reads what comes.
         long end = fixed == null ? follower.height() : Math.min(fixed, follower.height());
         try {
             long next = search.nextHeight();
             read(chain, follower, next, end).ifPresent(read -> {
-                enter(read, follower, new Search(search.request(), next + read.size(), end));
+                enter(read, follower, new SearchProgress(search.request(), next + read.size(), end));
                 aheadOf = 0;
             });
         } catch (UnknownHistoryException e) {
-            resumeAbove(chain, follower, new Search(search.request(), search.nextHeight(), end), end, e);
+            resumeAbove(chain, follower, new SearchProgress(search.request(), search.nextHeight(), end), end, e);
         }
     }
 
     /** The progress that is written stays where the missing blocks begin: after a restart these are read again. */
     private void resumeAbove(
-            CanonicalChain chain, ChainFollower follower, Search stays, long end, UnknownHistoryException why) {
+            CanonicalChain chain, ChainFollower follower, SearchProgress stays, long end, UnknownHistoryException why) {
         if (aheadOf != stays.request()) {
             aheadOf = stays.request();
             ahead = chain.firstReadable(stays.nextHeight(), end);
@@ -113,7 +113,7 @@ final class HistorySearch {
         return Optional.of(blocks);
     }
 
-    private void enter(List<Block> blocks, ChainFollower follower, Search progress) {
+    private void enter(List<Block> blocks, ChainFollower follower, SearchProgress progress) {
         List<ReceivedPayment> found = incomes.read(blocks);
         writer.run(network.hash(), state -> {
             if (state.leases().holdsChain()) {

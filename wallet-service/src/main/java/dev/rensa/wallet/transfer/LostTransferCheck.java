@@ -48,7 +48,7 @@ final class LostTransferCheck {
             monitor.report();
             Transfer transfer =
                     store.lastFinal(follower.network(), sender, below).orElse(null);
-            // A transfer without a mark may be from before a network reset of which the database has no note.
+            // A transfer without a mark may be from before a network reset of which the database has no record.
             if (transfer == null || transfer.request().mark() == null) {
                 return Optional.of(lost);
             }

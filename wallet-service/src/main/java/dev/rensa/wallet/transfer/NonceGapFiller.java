@@ -64,7 +64,7 @@ final class NonceGapFiller {
         offers.keySet().retainAll(open);
     }
 
-    /** Looks at an account, once a round. */
+    /** Examines an account, once per round. */
     Blockage find(AccountQueue queue, PublicKey sender, AccountView view) {
         Set<Long> gaps = new HashSet<>(queue.gaps(view));
         Set<Long> before = gapsBefore.getOrDefault(sender, Set.of());
@@ -119,30 +119,30 @@ final class NonceGapFiller {
 
     private static Optional<Transfer> raise(
             WriterState state, AccountQueue queue, Transfer transfer, AccountView view, FeesView fees) {
-        long asked = asked(fees);
-        long most = most(fees, view, queue.promisedToOthers(transfer, view.nextNonce()));
+        long requiredFee = requiredFee(fees);
+        long maxFee = maxFee(fees, view, queue.reservedForOthers(transfer, view.nextNonce()));
         long least = TransferReplacements.leastFee(transfer);
-        if (asked <= transfer.highestFee()) {
+        if (requiredFee <= transfer.highestFee()) {
             return Optional.empty();
         }
-        if (least > most) {
+        if (least > maxFee) {
             LOG.log(
                     System.Logger.Level.DEBUG,
                     "nodes require {0} mon for transfer {1}, which offers {2}; the limit is {3}",
-                    asked,
+                    requiredFee,
                     transfer.id(),
                     transfer.highestFee(),
-                    most);
+                    maxFee);
             return Optional.empty();
         }
-        Amount fee = Amount.ofMon(Math.clamp(asked, least, most));
-        Order nothing =
+        Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));
+        Order selfPayment =
                 Order.selfPayment(transfer.sender(), fee, transfer.order().validUntil());
         try {
             return Optional.of(state.sequencer()
                     .signReplacement(
                             transfer,
-                            nothing,
+                            selfPayment,
                             Transition.WALLET,
                             "the fee was raised to " + fee + " because the transaction was not mined"));
         } catch (VaultLockedException e) {
@@ -167,8 +167,8 @@ final class NonceGapFiller {
                 ? List.of()
                 : queue.gaps(view).stream().filter(lasting::contains).toList();
         for (long gap : gaps) {
-            long most = most(fees, view, queue.promised(view.nextNonce()));
-            Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(asked(fees), most)));
+            long maxFee = maxFee(fees, view, queue.reservedMon(view.nextNonce()));
+            Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(requiredFee(fees), maxFee)));
             LOG.log(System.Logger.Level.WARNING, "filling nonce gap {0} of {1} with a self-payment", gap, sender);
             fillers.add(new Transition(
                     filler(state.journal(), later.orElseThrow(), gap, fee),
@@ -194,7 +194,7 @@ final class NonceGapFiller {
     }
 
     /** The estimated fee of a transfer without a memo that should be mined soon. */
-    private static long asked(FeesView fees) {
+    private static long requiredFee(FeesView fees) {
         return fees.estimates().stream()
                 .filter(estimate -> estimate.urgency().equals(URGENCY))
                 .mapToLong(FeesView.FeeEstimateView::transferFee)
@@ -202,8 +202,8 @@ final class NonceGapFiller {
     }
 
     /** As much as the account has left beside its other transfers, up to the limit. */
-    private static long most(FeesView fees, AccountView view, long promised) {
+    private static long maxFee(FeesView fees, AccountView view, long reservedMon) {
         long limit = Math.max(MAX_FEE, Math.min(fees.minimumFee(), Long.MAX_VALUE / MAX_MINIMUMS) * MAX_MINIMUMS);
-        return Math.min(limit, view.balance() - Math.min(view.balance(), promised) - 1);
+        return Math.min(limit, view.balance() - Math.min(view.balance(), reservedMon) - 1);
     }
 }

@@ -12,7 +12,7 @@ public final class OutcomeCounts {
 
     /** The outcome of a transfer. */
     public enum Ending {
-        /** Paid, with as many confirmations as are asked for. */
+        /** Paid, with the required number of confirmations. */
         FINAL,
         /** It could never be mined. */
         FAILED,

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param orders 1 to {@link Payout#MAX_LINES}
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
- * @param actor who asks, for the audit log
+ * @param actor the requester, for the audit log
  */
 public record PayoutRequest(
         BlockHash network, Account from, List<Order> orders, String idempotencyKey, String requestHash, String actor) {}

@@ -2,7 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import java.time.Clock;
 
-/** Tells when some work last made progress. Thread-safe. */
+/** Records when some work last made progress. Thread-safe. */
 public final class ProgressMonitor {
 
     private final Clock clock;

@@ -41,7 +41,7 @@ final class Recognition {
         refresh();
     }
 
-    /** Learns of unknown transactions that any replica has stored since the last call. */
+    /** Loads the unknown transactions that any replica has stored since the last call. */
     void refresh() {
         DivergenceNotice latest = store.lastDivergence(network).orElse(null);
         if (!Objects.equals(latest, last)) {

@@ -78,7 +78,7 @@ public final class Tracker {
         monitor.report();
         rounds.lock();
         try {
-            look();
+            track();
         } finally {
             rounds.unlock();
             monitor.report();
@@ -108,14 +108,14 @@ public final class Tracker {
         return monitor;
     }
 
-    private void look() {
+    private void track() {
         Optional<Network> network = nodes.network();
         Optional<CanonicalChain> chain = nodes.chain();
         if (network.isEmpty() || chain.isEmpty()) {
             return;
         }
         try {
-            look(network.get(), chain.get());
+            track(network.get(), chain.get());
         } catch (NodeUnavailableException e) {
             LOG.log(System.Logger.Level.DEBUG, "a round of tracking ended early: {0}", e.getMessage());
         } catch (DatabaseException
@@ -128,7 +128,7 @@ public final class Tracker {
         }
     }
 
-    private void look(Network network, CanonicalChain chain) {
+    private void track(Network network, CanonicalChain chain) {
         ChainFollower current = followerOf(network);
         boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
         boolean onChain = current.follow(chain, allNodesAnswer);

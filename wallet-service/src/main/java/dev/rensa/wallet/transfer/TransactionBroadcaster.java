@@ -111,7 +111,7 @@ final class TransactionBroadcaster implements AutoCloseable {
         List<Transaction> transactions =
                 transfers.stream().map(Transfer::transaction).toList();
         AtomicReference<@Nullable NodeUnavailableException> failure = new AtomicReference<>();
-        List<BatchView> answers = nodes.askSeveral(node -> {
+        List<BatchView> answers = nodes.callSeveral(node -> {
             try {
                 return node.submit(transactions);
             } catch (NodeUnavailableException e) {
@@ -127,7 +127,7 @@ final class TransactionBroadcaster implements AutoCloseable {
         }
     }
 
-    /** No node looked at the transactions, so none of them is refused for ever. */
+    /** No node checked the transactions, so no refusal is permanent. */
     private Report report(List<Transfer> transfers, NodeUnavailableException why) {
         String code = why instanceof SubmissionRefusedException refusal ? refusal.code() : NODES_FAILED;
         String detail = String.valueOf(why.getMessage());

@@ -65,13 +65,13 @@ final class TransferAdmission {
         }
         Funds.requireRoom(journal.open().count(), requested.size());
         long cost = cost(requested);
-        long promised = here
-                ? queue.promised(view.nextNonce())
+        long reservedMon = here
+                ? queue.reservedMon(view.nextNonce())
                 : journal.foreignSpending()
-                        .promised(sender, store.promised(journal.network(), sender, view.nextNonce()));
-        if (cost > view.balance() - promised) {
+                        .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
+        if (cost > view.balance() - reservedMon) {
             boolean isBehind = here ? !queue.isReconciled() : recognition.isBehind(sender, view);
-            requirePaidOrPayable(requested, view, promised, isBehind);
+            requirePaidOrPayable(requested, view, reservedMon, isBehind);
         }
         if (here) {
             requested.forEach(journal.open()::add);
@@ -81,16 +81,16 @@ final class TransferAdmission {
     }
 
     /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */
-    private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long promised, boolean isBehind) {
+    private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long reservedMon, boolean isBehind) {
         recognition.refresh();
         Recognition.Matches matches = recognition.search(requested);
         long unpaid =
                 cost(requested.stream().filter(each -> !matches.mayBePaid(each)).toList());
-        if (unpaid > 0 && unpaid > view.balance() - promised) {
+        if (unpaid > 0 && unpaid > view.balance() - reservedMon) {
             if (isBehind) {
                 throw TransferRefusedException.reconciling();
             }
-            Funds.requirePayable(unpaid, view, promised);
+            Funds.requirePayable(unpaid, view, reservedMon);
         }
     }
 

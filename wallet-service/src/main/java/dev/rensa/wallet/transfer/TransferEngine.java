@@ -75,7 +75,7 @@ public final class TransferEngine implements AutoCloseable {
 
     /** Stops both threads. Open transfers resume at the next start. */
     @Override
-@PreDestroy
+    @PreDestroy
     public void close() {
         writer.close();
         broadcaster.close();

@@ -43,7 +43,7 @@ public final class TransferReplacements {
             Funds.requirePayable(
                     raised.cost().mon(),
                     view,
-                    state.open().queue(current.sender()).promisedToOthers(current, view.nextNonce()));
+                    state.open().queue(current.sender()).reservedForOthers(current, view.nextNonce()));
             return state.sequencer().signReplacement(current, raised, actor, "the fee was raised to " + fee);
         });
     }
@@ -62,13 +62,13 @@ public final class TransferReplacements {
             if (current.isBeingCancelled()) {
                 return current;
             }
-            Order nothing = Order.selfPayment(
+            Order selfPayment = Order.selfPayment(
                     current.sender(),
                     Amount.ofMon(leastFee(current)),
                     current.order().validUntil());
             return state.sequencer()
                     .signReplacement(
-                            current, nothing, actor, "to be cancelled by a payment of 1 mon to its own account");
+                            current, selfPayment, actor, "to be cancelled by a payment of 1 mon to its own account");
         });
     }
 

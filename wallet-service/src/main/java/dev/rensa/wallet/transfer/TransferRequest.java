@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A well-formed transfer request.
  *
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
- * @param actor who asks, for the audit log
+ * @param actor the requester, for the audit log
  * @param approval id of the approval that becomes this transfer, if one does
  */
 public record TransferRequest(

@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
-import dev.rensa.wallet.received.Search;
+import dev.rensa.wallet.received.SearchProgress;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public interface TransferStore {
      * @param tipHeight height of the last block followed
      * @param progress is forgotten when it is over; if another search was asked for meanwhile, that one starts again
      */
-    void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, Search progress);
+    void recordFound(ReplicaId replica, BlockHash network, Income found, long tipHeight, SearchProgress progress);
 
     Optional<Transfer> find(TransferId id);
 
@@ -82,8 +82,8 @@ public interface TransferStore {
      */
     List<Transfer> requested(BlockHash network, ReplicaId holder);
 
-    /** Mon promised by a sender's open transfers that the account at this nonce has not paid yet. */
-    long promised(BlockHash network, PublicKey sender, long chainNextNonce);
+    /** Mon reserved by a sender's open transfers that the account at this nonce has not paid yet. */
+    long reservedMon(BlockHash network, PublicKey sender, long chainNextNonce);
 
     /** Senders of transfers that ended unmined although their transactions may have been sent. */
     List<PublicKey> endedSenders(BlockHash network);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param actor {@link #WALLET}, or the client that requested the step
  * @param cause a sentence for the audit log, without secrets
- * @param superseded the transaction that another one stands in for from now on; it may be mined all the same
+ * @param superseded the transaction that this step replaces; it may still be mined
  * @param approval id of the approval that becomes the transfer with this step, if one does
  * @param keepsTransaction whether nonce and transaction are known to be the same as before the step
  * @param recognises whether the transaction was stored as unknown until this step

@@ -56,9 +56,9 @@ public final class Dispatcher {
     private record Rest(int failures, long untilMillis) {}
 
     /**
-     * Makes a dispatcher; {@link #round()} drives it.
+     * Creates a dispatcher; {@link #round()} drives it.
      *
-     * @param bodies the body of a step, the same whenever it is asked for
+     * @param bodies the body of a step, the same on every call
      */
     public Dispatcher(
             WebhookStore store,
@@ -82,7 +82,7 @@ public final class Dispatcher {
         try {
             for (Webhook webhook : store.list()) {
                 plan(webhook);
-                if (!isResting(webhook) && busy.add(webhook.id())) {
+                if (!isBackingOff(webhook) && busy.add(webhook.id())) {
                     start(webhook);
                 }
             }
@@ -102,7 +102,7 @@ public final class Dispatcher {
     }
 
     /** Successful requests since the start. */
-    public long takenCount() {
+    public long deliveredCount() {
         return taken.sum();
     }
 
@@ -132,7 +132,7 @@ public final class Dispatcher {
         }
     }
 
-    private boolean isResting(Webhook webhook) {
+    private boolean isBackingOff(Webhook webhook) {
         Rest rest = rests.get(webhook.id());
         return rest != null && clock.millis() < rest.untilMillis();
     }

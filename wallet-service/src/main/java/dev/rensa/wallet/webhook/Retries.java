@@ -15,9 +15,9 @@ public record Retries(List<Duration> waits) {
     public static final int MAX_WAITS = 30;
 
     /** Maximum pause for a receiver whose requests all fail. */
-    private static final long LONGEST_REST_MILLIS = 300_000;
+    private static final long MAX_BACKOFF_MILLIS = 300_000;
 
-    private static final long FIRST_REST_MILLIS = 1000;
+    private static final long FIRST_BACKOFF_MILLIS = 1000;
     private static final int MAX_DOUBLINGS = 20;
 
     public Retries {
@@ -33,6 +33,6 @@ public record Retries(List<Duration> waits) {
 
     /** Returns the pause after a number of consecutive failures. */
     static long rest(int failures) {
-        return Math.min(LONGEST_REST_MILLIS, FIRST_REST_MILLIS << Math.min(failures, MAX_DOUBLINGS));
+        return Math.min(MAX_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(failures, MAX_DOUBLINGS));
     }
 }

@@ -22,7 +22,7 @@ public final class Sender implements AutoCloseable {
     private final Clock clock;
 
     /**
-     * Makes a sender.
+     * Creates a sender.
      *
      * @param timeout longest wait for an answer
      */

@@ -138,7 +138,7 @@ class TransferStreamsTest {
 
     @Test
     void shouldLeaveRoomForOthersWhenOneCallerListens() {
-        for (int i = 0; i < TransferStreams.MAX_LISTENERS_A_CALLER; i++) {
+        for (int i = 0; i < TransferStreams.MAX_LISTENERS_PER_CALLER; i++) {
             listen((Long) null, 1000);
         }
 

@@ -43,9 +43,9 @@ class NodesTest {
         FakeNode third = new FakeNode("http://third", main);
         Nodes nodes = nodes(first, second, third);
 
-        assertThat(nodes.askSeveral(Node::url)).hasSize(Nodes.SUBMISSION_COPIES);
+        assertThat(nodes.callSeveral(Node::url)).hasSize(Nodes.SUBMISSION_COPIES);
         first.setDown(true);
-        assertThat(nodes.askSeveral(node -> node.status().name()))
+        assertThat(nodes.callSeveral(node -> node.status().name()))
                 .containsExactlyInAnyOrder("http://second", "http://third");
     }
 

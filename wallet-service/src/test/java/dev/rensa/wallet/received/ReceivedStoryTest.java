@@ -282,7 +282,7 @@ class ReceivedStoryTest {
         store().requestSearches();
 
         assertThat(store().search(chain.network()))
-                .hasValueSatisfying(search -> assertThat(search.nextHeight()).isEqualTo(Search.FIRST_HEIGHT));
+                .hasValueSatisfying(search -> assertThat(search.nextHeight()).isEqualTo(SearchProgress.FIRST_HEIGHT));
     }
 
     @Test

@@ -116,7 +116,7 @@ class ChangeTest {
         WriterReplies.await(bench.engine()
                 .replacements()
                 .raiseFee(bench.current(second), Amount.ofMon(70), bench.account(small.key()), "alice"));
-        assertThat(bench.store().promised(chain.network(), small.key(), 0)).isEqualTo(100);
+        assertThat(bench.store().reservedMon(chain.network(), small.key(), 0)).isEqualTo(100);
 
         bench.awaitReplacement(second);
         bench.runUntil(() -> bench.isIn(first, TransferState.FINAL) && bench.isIn(second, TransferState.FINAL));

@@ -61,7 +61,9 @@ class NonceGapFillerTest {
         for (int round = 0; round < 20; round++) {
             bench.round();
         }
-        assertThat(filler().signing().former()).as("more than the limit is never offered").isEmpty();
+        assertThat(filler().signing().former())
+                .as("more than the limit is never offered")
+                .isEmpty();
 
         full.setFeeToEnter(1);
 

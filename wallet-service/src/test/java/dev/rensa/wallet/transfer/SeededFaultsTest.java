@@ -127,8 +127,9 @@ class SeededFaultsTest {
                     && transfers().noneMatch(each -> each.state().isOpen());
         });
 
-        List<Transfer> payments =
-                transfers().filter(each -> each.request().kind().equals(Transfer.PAYMENT)).toList();
+        List<Transfer> payments = transfers()
+                .filter(each -> each.request().kind().equals(Transfer.PAYMENT))
+                .toList();
         assertThat(payments.stream()
                         .filter(each -> each.state() == TransferState.FINAL)
                         .map(Transfer::transaction))

@@ -49,9 +49,9 @@ class DispatcherTest {
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
 
     /** The clock is stopped, so a delivery that timed out on a busy machine would never be retried. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration IMPATIENCE = Duration.ofSeconds(1);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
     private static final Retries RETRIES = new Retries(List.of(Duration.ofSeconds(5), Duration.ofMinutes(1)));
 
     @TempDir
@@ -78,7 +78,7 @@ class DispatcherTest {
         bench = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain), new FakeNode("b", chain)));
         WalletDatabase database = home.open();
         receiver = new FakeReceiver();
-        sender = new Sender(hosts, PATIENCE, clock);
+        sender = new Sender(hosts, LONG_TIMEOUT, clock);
         feed = new JdbcTransferFeed(database);
         store = new JdbcWebhookStore(database);
         secrets = new SealedTexts(bench.vault());
@@ -233,7 +233,7 @@ class DispatcherTest {
     @Test
     void shouldLeaveASilentReceiverAloneAndServeTheOthers() throws IOException {
         try (FakeReceiver good = new FakeReceiver();
-                Sender impatient = new Sender(hosts, IMPATIENCE, clock)) {
+                Sender impatient = new Sender(hosts, SHORT_TIMEOUT, clock)) {
             receiver.setSilent(true);
             create(EnumSet.of(NoticeType.TRANSFER_FINAL));
             webhooks.create("good", good.url(), EnumSet.of(NoticeType.TRANSFER_FINAL), null, "key:me");

@@ -11,7 +11,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HealthTest {
+class ExplorerHealthTest {
 
     @TempDir
     private Path folder;
@@ -22,8 +22,9 @@ class HealthTest {
         var queries = TestDatabase.sqlite(folder.resolve("index.db")).queries();
 
         HealthCheckResponse full =
-                Health.index(queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full"));
-        HealthCheckResponse well = Health.index(queries, new IndexProgress(State.CURRENT, 9, 9, 0, -1, "indexed"));
+                ExplorerHealth.index(queries, new IndexProgress(State.FAILED, 5, 9, 0, -1, "database or disk is full"));
+        HealthCheckResponse well =
+                ExplorerHealth.index(queries, new IndexProgress(State.CURRENT, 9, 9, 0, -1, "indexed"));
 
         assertThat(full.getStatus()).isEqualTo(Status.DOWN);
         assertThat(full.getData().orElseThrow()).containsEntry("detail", "database or disk is full");

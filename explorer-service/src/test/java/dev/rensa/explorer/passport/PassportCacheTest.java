@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class PassportBookTest {
+class PassportCacheTest {
 
     private static final String ID = "ab".repeat(32);
     private static final String BLOCK = "cd".repeat(32);
@@ -21,7 +21,7 @@ class PassportBookTest {
                     new FakeNode(1, TestChain.start()), new FakeNode(2, TestChain.start()))
             .directory()
             .views();
-    private final PassportBook book = new PassportBook(3);
+    private final PassportCache book = new PassportCache(3);
 
     @Test
     void shouldTellWhatBecameOfATransactionOnEachNode() {
@@ -31,7 +31,7 @@ class PassportBookTest {
         tell(0, 400, ID, "returned", null, null);
         tell(1, 500, ID, "evicted", "mempool-full", null);
 
-        List<Stamp> stamps = book.stamps(TransactionId.fromHex(ID));
+        List<TransactionObservation> stamps = book.stamps(TransactionId.fromHex(ID));
 
         assertThat(stamps.stream().map(stamp -> stamp.node() + " " + stamp.state()))
                 .containsExactly(
@@ -52,17 +52,17 @@ class PassportBookTest {
     @Test
     void shouldHoldTheNewestStampsAndLeaveRoomForMore() {
         long offset = nodes.getFirst().clockOffsetMillis();
-        int half = PassportBook.MAX_UNWRITTEN / 2;
+        int half = PassportCache.MAX_UNWRITTEN / 2;
         for (int i = 0; i < half + 10; i++) {
             tell(0, 1_000_000 + i, "%064x".formatted(i), "pending", null, null);
         }
 
         book.holdUnwritten(1_000_000 - offset);
-        assertThat(book.unwritten(PassportBook.MAX_UNWRITTEN)).hasSize(half);
+        assertThat(book.unwritten(PassportCache.MAX_UNWRITTEN)).hasSize(half);
         assertThat(book.unwritten(1).getFirst().stamp().timeMillis()).isEqualTo(1_000_010 - offset);
 
         book.holdUnwritten(1_000_000 + half - offset);
-        assertThat(book.unwritten(PassportBook.MAX_UNWRITTEN)).hasSize(10);
+        assertThat(book.unwritten(PassportCache.MAX_UNWRITTEN)).hasSize(10);
     }
 
     @Test
@@ -70,26 +70,30 @@ class PassportBookTest {
         for (int i = 0; i < 5; i++) {
             tell(0, i, ("0" + i).repeat(32), "pending", null, null);
         }
-        for (int i = 0; i < PassportBook.MAX_STAMPS + 9; i++) {
+        for (int i = 0; i < PassportCache.MAX_STAMPS + 9; i++) {
             tell(0, i, "04".repeat(32), "queued", null, null);
         }
 
         assertThat(book.size()).isEqualTo(3);
         assertThat(book.stamps(TransactionId.fromHex("01".repeat(32)))).isEmpty();
-        assertThat(book.stamps(TransactionId.fromHex("04".repeat(32)))).hasSize(PassportBook.MAX_STAMPS);
+        assertThat(book.stamps(TransactionId.fromHex("04".repeat(32)))).hasSize(PassportCache.MAX_STAMPS);
     }
 
     @Test
     void shouldKnowTwoExplorersStampsOfOneEvent() {
-        Stamp mine = new Stamp("key", "node", 10_000, "evicted", "mempool-full", null, null);
+        TransactionObservation mine =
+                new TransactionObservation("key", "node", 10_000, "evicted", "mempool-full", null, null);
 
-        assertThat(mine.isSameAs(new Stamp("key", "node", 11_500, "evicted", "mempool-full", null, null)))
+        assertThat(mine.isSameAs(
+                        new TransactionObservation("key", "node", 11_500, "evicted", "mempool-full", null, null)))
                 .isTrue();
-        assertThat(mine.isSameAs(new Stamp("key", "node", 13_000, "evicted", "mempool-full", null, null)))
+        assertThat(mine.isSameAs(
+                        new TransactionObservation("key", "node", 13_000, "evicted", "mempool-full", null, null)))
                 .isFalse();
-        assertThat(mine.isSameAs(new Stamp("key", "node", 10_000, "evicted", null, null, null)))
+        assertThat(mine.isSameAs(new TransactionObservation("key", "node", 10_000, "evicted", null, null, null)))
                 .isFalse();
-        assertThat(mine.isSameAs(new Stamp("other", "node", 10_000, "evicted", "mempool-full", null, null)))
+        assertThat(mine.isSameAs(
+                        new TransactionObservation("other", "node", 10_000, "evicted", "mempool-full", null, null)))
                 .isFalse();
     }
 

@@ -9,21 +9,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the current story. Only one runs at a time. Thread-safe. */
-public final class StoryBook {
+public final class StoryRunner {
 
-    private final LabOrders orders;
+    private final LabCommands orders;
     private final NodeDirectory directory;
     private final ExecutorService executor;
     private final LongSupplier nanoClock;
     private @Nullable DoubleSpendStory story;
 
     /**
-     * A book without a story.
+     * Creates a runner without a story.
      *
-     * @param executor runs each step; it should give every one a (virtual) thread
+     * @param executor runs each step; each needs its own (virtual) thread
      * @param nanoClock measures how long a next step is waited for
      */
-    public StoryBook(LabOrders orders, NodeDirectory directory, ExecutorService executor, LongSupplier nanoClock) {
+    public StoryRunner(LabCommands orders, NodeDirectory directory, ExecutorService executor, LongSupplier nanoClock) {
         this.orders = orders;
         this.directory = directory;
         this.executor = executor;
@@ -54,14 +54,14 @@ public final class StoryBook {
         return true;
     }
 
-    /** Ends the story, heals the links and lets the miners go on. Harmless if there is none. */
+    /** Ends the story, heals the links and resumes the miners. Harmless if there is none. */
     public void end() {
         withStory(DoubleSpendStory::end);
     }
 
-    /** Ends it if nobody takes its next step; to be called every few seconds. */
-    public void endIfLeft() {
-        withStory(DoubleSpendStory::endIfLeft);
+    /** Ends it if its next step is overdue. Call this every few seconds. */
+    public void endIfAbandoned() {
+        withStory(DoubleSpendStory::endIfAbandoned);
     }
 
     private void withStory(Consumer<DoubleSpendStory> order) {

@@ -14,13 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps each node's connections and its peers' names, asked on its follower's thread when it has answered anyway. */
-public final class LinkBook implements ObservationListener {
+/** Keeps each node's connections and its peers' names, requested on its follower's thread after a successful poll. */
+public final class LinkRegistry implements ObservationListener {
 
-    /** How often a node is asked: links change seldom, and the page may show them late. */
-    private static final long ASK_EVERY_MILLIS = 5_000;
+    /** How often a node is asked: links rarely change, and the page may show them late. */
+    private static final long POLL_INTERVAL_MILLIS = 5_000;
 
-    /** Maximum number of connections taken of one node; a node holds 64 unless told otherwise. */
+    /** Maximum number of connections taken of one node; a node has 64 by default. */
     private static final int MAX_LINKS = 256;
 
     /** Maximum number of cached nodes, more than are followed. Above it, all nodes are queried again. */
@@ -36,8 +36,8 @@ public final class LinkBook implements ObservationListener {
 
     private record Told(long askedMillis, List<Link> links, Map<String, String> names) {}
 
-    /** An empty book; {@code clock} gives milliseconds since 1970-01-01 UTC. */
-    public LinkBook(LongSupplier clock) {
+    /** Creates an empty cache; {@code clock} gives milliseconds since 1970-01-01 UTC. */
+    public LinkRegistry(LongSupplier clock) {
         this.clock = clock;
     }
 
@@ -46,7 +46,7 @@ public final class LinkBook implements ObservationListener {
         String key = now.identity();
         Told told = byNode.get(key);
         long millis = clock.getAsLong();
-        if (told != null && millis - told.askedMillis() < ASK_EVERY_MILLIS) {
+        if (told != null && millis - told.askedMillis() < POLL_INTERVAL_MILLIS) {
             return;
         }
         if (byNode.size() > MAX_NODES) {
@@ -54,7 +54,7 @@ public final class LinkBook implements ObservationListener {
         }
         try {
             List<PeerView> peers = client.peers().peers().stream()
-                    .filter(LinkBook::isSound)
+                    .filter(LinkRegistry::isValid)
                     .limit(MAX_LINKS)
                     .toList();
             byNode.put(
@@ -107,7 +107,7 @@ public final class LinkBook implements ObservationListener {
         return names;
     }
 
-    private static boolean isSound(@Nullable PeerView peer) {
+    private static boolean isValid(@Nullable PeerView peer) {
         return peer != null && peer.nodeKey() != null && peer.nodeKey().length() == KEY_CHARACTERS;
     }
 }

@@ -2,23 +2,23 @@ package dev.rensa.explorer.app;
 
 import dev.rensa.explorer.api.LiveNetwork;
 import dev.rensa.explorer.history.Recorder;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.service.database.DatabaseException;
 import jakarta.inject.Singleton;
 import org.jboss.logging.Logger;
 
 /** Writes history to the database and deletes expired entries. A database failure is logged once. */
 @Singleton
-class HistoryKeeper {
+class HistoryWriter {
 
-    private static final Logger LOG = Logger.getLogger(HistoryKeeper.class);
+    private static final Logger LOG = Logger.getLogger(HistoryWriter.class);
 
     private final Recorder recorder;
     private final LiveNetwork live;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private boolean failing;
 
-    HistoryKeeper(Recorder recorder, LiveNetwork live, TreeKeeper tree) {
+    HistoryWriter(Recorder recorder, LiveNetwork live, TreeTracker tree) {
         this.recorder = recorder;
         this.live = live;
         this.tree = tree;

@@ -17,7 +17,7 @@ import jakarta.inject.Singleton;
 
 /** Registers the wallet's metrics. */
 @Singleton
-class Metrics {
+class WalletMetrics {
 
     void register(@Observes StartupEvent event, MeterRegistry registry, TransferWriter writer, Nodes nodes) {
         FunctionCounter.builder("rensa.wallet.transfers.accepted", writer, TransferWriter::acceptedCount)
@@ -68,7 +68,7 @@ class Metrics {
                 .baseUnit("blocks")
                 .description("Blocks that the wallet has read and the best node lacks")
                 .register(registry);
-        Gauge.builder("rensa.wallet.chain.diverged", tracker, Metrics::divergedAtSeconds)
+        Gauge.builder("rensa.wallet.chain.diverged", tracker, WalletMetrics::divergedAtSeconds)
                 .baseUnit("seconds")
                 .description("Time of the last disagreement between chain and database, since 1970; 0 for never")
                 .register(registry);
@@ -79,8 +79,9 @@ class Metrics {
         return last == null ? 0 : last.atMillis() / 1000.0;
     }
 
-void registerEvents(@Observes StartupEvent event, MeterRegistry registry, TransferStreams streams, Dispatcher dispatcher) {
-        FunctionCounter.builder("rensa.wallet.webhooks.taken", dispatcher, Dispatcher::takenCount)
+    void registerEvents(
+            @Observes StartupEvent event, MeterRegistry registry, TransferStreams streams, Dispatcher dispatcher) {
+        FunctionCounter.builder("rensa.wallet.webhooks.taken", dispatcher, Dispatcher::deliveredCount)
                 .baseUnit("requests")
                 .description("Successful webhook requests")
                 .register(registry);
@@ -96,5 +97,5 @@ void registerEvents(@Observes StartupEvent event, MeterRegistry registry, Transf
                 .baseUnit("clients")
                 .description("Open event streams")
                 .register(registry);
-}
+    }
 }

@@ -12,13 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class LinkBookTest {
+class LinkRegistryTest {
 
     private static final TestChain CHAIN = TestChain.start().withEmpty(1);
 
     private final AtomicLong clock = new AtomicLong(1_000);
     private final AtomicInteger asked = new AtomicInteger();
-    private final LinkBook book = new LinkBook(clock::get);
+    private final LinkRegistry book = new LinkRegistry(clock::get);
 
     @Test
     void shouldTellEachConnectionOnceWhicheverNodeTellsOfIt() {

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a transaction on a node at a moment.
+ * A change of a transaction's state on one node.
  *
  * @param nodeKey the node's identity
  * @param node its self-reported name
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param successor id of the transaction that took its nonce
  * @param block hash of the block that it is mined in
  */
-public record Stamp(
+public record TransactionObservation(
         String nodeKey,
         String node,
         long timeMillis,
@@ -27,8 +27,8 @@ public record Stamp(
     /** Maximum difference between two explorers' times for one event. Their estimates of the node's clock differ. */
     private static final long SAME_MILLIS = 2_000;
 
-    /** Whether both tell of the same event. */
-    public boolean isSameAs(Stamp other) {
+    /** Whether both describe the same event. */
+    public boolean isSameAs(TransactionObservation other) {
         return nodeKey.equals(other.nodeKey)
                 && state.equals(other.state)
                 && Objects.equals(code, other.code)

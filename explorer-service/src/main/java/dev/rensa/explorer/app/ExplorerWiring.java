@@ -13,17 +13,17 @@ import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.ChainStore;
 import dev.rensa.explorer.index.IndexCursor;
-import dev.rensa.explorer.lab.LabOrders;
+import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.RestLabNode;
-import dev.rensa.explorer.lab.StoryBook;
-import dev.rensa.explorer.link.LinkBook;
+import dev.rensa.explorer.lab.StoryRunner;
+import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.explorer.observe.EventStreams;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeWatch;
 import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.explorer.observe.RestObservedNode;
-import dev.rensa.explorer.passport.PassportBook;
-import dev.rensa.explorer.quorum.ValidatorBook;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.quorum.ValidatorReports;
 import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.traffic.SampleTraffic;
@@ -31,7 +31,7 @@ import dev.rensa.explorer.tree.Reorganisation;
 import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.explorer.tree.ReorganisationWatch;
 import dev.rensa.explorer.tree.TreeBlock;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.Database;
@@ -64,7 +64,7 @@ import org.jboss.logging.Logger;
 
 /** Creates the components that need settings or a clock. The others are beans with constructor injection. */
 @Dependent
-class Wiring {
+class ExplorerWiring {
 
     private static final String POSTGRESQL = "postgresql";
 
@@ -73,7 +73,7 @@ class Wiring {
 
     private static final int MAX_REMEMBERED = 2_000;
 
-    private static final Logger LOG = Logger.getLogger(Wiring.class);
+    private static final Logger LOG = Logger.getLogger(ExplorerWiring.class);
 
     /** A bean, so that it is held for as long as the service runs. */
     @Produces
@@ -120,21 +120,20 @@ class Wiring {
 
     @Produces
     @Singleton
-    PassportBook passports(ExplorerConfig config) {
-
-        return new PassportBook(config.passports());
+    PassportCache passports(ExplorerConfig config) {
+        return new PassportCache(config.passports());
     }
 
     @Produces
     @Singleton
-    LinkBook links() {
-        return new LinkBook(System::currentTimeMillis);
+    LinkRegistry links() {
+        return new LinkRegistry(System::currentTimeMillis);
     }
 
     @Produces
     @Singleton
-    ValidatorBook validators() {
-        return new ValidatorBook(System::currentTimeMillis);
+    ValidatorReports validators() {
+        return new ValidatorReports(System::currentTimeMillis);
     }
 
     @Produces
@@ -167,9 +166,8 @@ class Wiring {
             ExplorerConfig config,
             HistoryStore history,
             NodeDirectory directory,
-            Instance<TreeKeeper> tree,
-            PassportBook passports) {
-
+            Instance<TreeTracker> tree,
+            PassportCache passports) {
         return new Recorder(
                 history,
                 directory::network,
@@ -199,8 +197,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    TreeKeeper tree(NodeDirectory directory, HistoryStore history, LiveNetwork live) {
-        return new TreeKeeper(
+    TreeTracker tree(NodeDirectory directory, HistoryStore history, LiveNetwork live) {
+        return new TreeTracker(
                 directory, (network, height) -> remembered(history, network, height), System::currentTimeMillis, live);
     }
 
@@ -223,8 +221,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    LabOrders labOrders(ExplorerConfig config, NodeDirectory directory, @VirtualThreads ExecutorService executor) {
-        return new LabOrders(
+    LabCommands labOrders(ExplorerConfig config, NodeDirectory directory, @VirtualThreads ExecutorService executor) {
+        return new LabCommands(
                 directory,
                 url -> new RestLabNode(
                         url,
@@ -236,8 +234,8 @@ class Wiring {
 
     @Produces
     @Singleton
-    StoryBook stories(LabOrders orders, NodeDirectory directory, @VirtualThreads ExecutorService executor) {
-        return new StoryBook(orders, directory, executor, System::nanoTime);
+    StoryRunner stories(LabCommands orders, NodeDirectory directory, @VirtualThreads ExecutorService executor) {
+        return new StoryRunner(orders, directory, executor, System::nanoTime);
     }
 
     @Produces
@@ -254,12 +252,12 @@ class Wiring {
     NodeWatch watch(
             ExplorerConfig config,
             NodeDirectory directory,
-            TreeKeeper tree,
+            TreeTracker tree,
             ReorganisationStore reorganisations,
-            PassportBook passports,
-            LinkBook links,
-            ValidatorBook validators,
-            PropagationEvents travel,
+            PassportCache passports,
+            LinkRegistry links,
+            ValidatorReports validators,
+            PropagationEvents propagation,
             LiveNetwork live,
             HttpClient http,
             ObjectMapper json,
@@ -285,7 +283,7 @@ class Wiring {
                         passports,
                         links,
                         validators,
-                        travel,
+                        propagation,
                         live)),
                 executor,
                 System::currentTimeMillis);

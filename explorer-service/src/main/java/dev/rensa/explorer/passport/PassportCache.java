@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * The stamps of the transactions that nodes reported last, in memory. Guarded by its own lock: many nodes stamp, each
  * on its own thread.
  */
-public final class PassportBook implements ObservationListener {
+public final class PassportCache implements ObservationListener {
 
     /** Maximum stamps per transaction: ten for each of 25 nodes. More stamps indicate flapping nodes. */
     static final int MAX_STAMPS = 250;
@@ -36,27 +36,27 @@ public final class PassportBook implements ObservationListener {
 
     private final int maxTransactions;
     private final Deque<Entry> unwritten = new ArrayDeque<>();
-    private final SequencedMap<TransactionId, List<Stamp>> passports = new LinkedHashMap<>();
+    private final SequencedMap<TransactionId, List<TransactionObservation>> passports = new LinkedHashMap<>();
 
-    /** A stamp and the transaction that bears it. */
-    public record Entry(TransactionId id, Stamp stamp) {}
+    /** A stamp with its transaction. */
+    public record Entry(TransactionId id, TransactionObservation stamp) {}
 
     /**
-     * An empty book.
+     * Creates an empty cache.
      *
      * @param maxTransactions how many are kept; the oldest are evicted
      */
-    public PassportBook(int maxTransactions) {
+    public PassportCache(int maxTransactions) {
         this.maxTransactions = maxTransactions;
     }
 
     @Override
     public void transactionChanged(NodeView node, TransactionChanged event) {
         Report report = node.reported();
-        if (report == null || !isSound(event)) {
+        if (report == null || !isValid(event)) {
             return;
         }
-        Stamp stamp = new Stamp(
+        TransactionObservation stamp = new TransactionObservation(
                 report.status().nodeKey(),
                 report.status().name(),
                 event.timeMillis() - node.clockOffsetMillis(),
@@ -66,7 +66,7 @@ public final class PassportBook implements ObservationListener {
                 event.block());
         TransactionId id = TransactionId.fromHex(event.id());
         synchronized (this) {
-            List<Stamp> stamps = passports.computeIfAbsent(id, _ -> new ArrayList<>(4));
+            List<TransactionObservation> stamps = passports.computeIfAbsent(id, _ -> new ArrayList<>(4));
             if (stamps.size() < MAX_STAMPS) {
                 stamps.add(stamp);
                 if (unwritten.size() < MAX_UNWRITTEN) {
@@ -80,8 +80,8 @@ public final class PassportBook implements ObservationListener {
     }
 
     /** A transaction's stamps, oldest first; empty if no node that was followed reported it. */
-    public List<Stamp> stamps(TransactionId id) {
-        List<Stamp> stamps;
+    public List<TransactionObservation> stamps(TransactionId id) {
+        List<TransactionObservation> stamps;
         synchronized (this) {
             stamps = new ArrayList<>(passports.getOrDefault(id, List.of()));
         }
@@ -131,7 +131,7 @@ public final class PassportBook implements ObservationListener {
         return passports.size();
     }
 
-    private static boolean isSound(TransactionChanged event) {
+    private static boolean isValid(TransactionChanged event) {
         return event.id() != null
                 && event.id().matches("[0-9a-f]{64}")
                 && event.state() != null

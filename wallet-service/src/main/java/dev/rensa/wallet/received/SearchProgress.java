@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
  * The progress of the search through older blocks for payments to newly added accounts.
  *
  * @param request distinguishes this search from a restarted one
- * @param nextHeight the block that is looked at next
+ * @param nextHeight the next block to search
  * @param endHeight the last one; null until the search begins
  */
-public record Search(
+public record SearchProgress(
         long request, long nextHeight, @Nullable Long endHeight) {
 
     /** The first block that can pay anything. */
     public static final long FIRST_HEIGHT = 1;
 
-    /** Whether all blocks were looked at. */
+    /** Whether all blocks were searched. */
     public boolean isOver() {
         return endHeight != null && nextHeight > endHeight;
     }

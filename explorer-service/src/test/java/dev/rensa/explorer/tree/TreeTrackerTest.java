@@ -9,7 +9,7 @@ import dev.rensa.explorer.fixture.TestWatch;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class TreeKeeperTest {
+class TreeTrackerTest {
 
     private static final TestChain TRUNK = TestChain.start().withEmpty(10);
 
@@ -109,7 +109,7 @@ class TreeKeeperTest {
         TreeBlock seen = before.tree().snapshot().blocks().getFirst();
         assertThat(seen.arrivals()).hasSize(1);
 
-        TreeKeeper tree = new TreeKeeper(
+        TreeTracker tree = new TreeTracker(
                 before.directory(), (_, _) -> before.tree().snapshot().blocks(), before::now, TreeListener.NONE);
         tree.seen(before.directory().views().getFirst(), null, node);
 

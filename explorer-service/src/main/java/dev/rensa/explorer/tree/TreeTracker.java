@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
  * fetched from a node's tip downwards until it meets the tree. The tree is guarded by {@code this}; the network is never
  * asked under that lock.
  */
-public final class TreeKeeper implements ObservationListener {
+public final class TreeTracker implements ObservationListener {
 
     /** Maximum bytes per walk, equal to two of the largest blocks. The walk continues at the next status. */
     private static final long MAX_WALK_BYTES = 64L * 1024 * 1024;
 
     /** How often a node is asked for its other branches, whose blocks never become anybody's tip. */
-    private static final long FORKS_EVERY_MILLIS = 10_000;
+    private static final long FORKS_INTERVAL_MILLIS = 10_000;
 
     /** Maximum number of branches taken from one answer; a node lists the heaviest first. */
     private static final int MAX_FORKS = 20;
@@ -63,12 +63,12 @@ public final class TreeKeeper implements ObservationListener {
     private Agreement agreement = Agreement.WITHOUT_NODES;
 
     /** A keeper that remembers nothing; {@code clock} gives milliseconds since 1970-01-01 UTC. */
-    public TreeKeeper(NodeDirectory directory, LongSupplier clock, TreeListener listener) {
+    public TreeTracker(NodeDirectory directory, LongSupplier clock, TreeListener listener) {
         this(directory, TreeMemory.NONE, clock, listener);
     }
 
     /** A keeper that begins with what is remembered of the network that it meets. */
-    public TreeKeeper(NodeDirectory directory, TreeMemory memory, LongSupplier clock, TreeListener listener) {
+    public TreeTracker(NodeDirectory directory, TreeMemory memory, LongSupplier clock, TreeListener listener) {
         this.directory = directory;
         this.memory = memory;
         this.deepForks = new DeepForks(clock);
@@ -86,8 +86,8 @@ public final class TreeKeeper implements ObservationListener {
         forgetIfReset();
         try {
             walk(report, report.head().hash(), report.head().work(), client);
-            askForks(report, client);
-            lookDeeper(report, client);
+            requestForks(report, client);
+            searchDeeper(report, client);
         } catch (NodeUnavailableException e) {
             // Its next status begins the walk again.
         }
@@ -256,7 +256,7 @@ public final class TreeKeeper implements ObservationListener {
                 work = workBefore(block, work);
             }
         } catch (BelowBaseException e) {
-            // It has no more blocks; other nodes tell the rest.
+            // It has no more blocks. Other nodes provide the rest.
         } finally {
             walking.unlock();
         }
@@ -285,10 +285,10 @@ public final class TreeKeeper implements ObservationListener {
         }
     }
 
-    private void askForks(Report report, ObservedNode client) {
+    private void requestForks(Report report, ObservedNode client) {
         long now = clock.getAsLong();
         String key = report.status().nodeKey();
-        if (now - forksAskedMillis.getOrDefault(key, 0L) < FORKS_EVERY_MILLIS) {
+        if (now - forksAskedMillis.getOrDefault(key, 0L) < FORKS_INTERVAL_MILLIS) {
             return;
         }
         if (forksAskedMillis.size() > BlockTree.MAX_BLOCKS) {
@@ -319,7 +319,7 @@ public final class TreeKeeper implements ObservationListener {
                 Map.of());
     }
 
-    private void lookDeeper(Report report, ObservedNode client) {
+    private void searchDeeper(Report report, ObservedNode client) {
         Optional<NodeView> best = directory.bestFirst().stream().findFirst();
         Optional<ObservedNode> bestClient = best.flatMap(directory::client);
         if (best.isPresent() && bestClient.isPresent()) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class ValidatorBookTest {
+class ValidatorReportsTest {
 
     private final AtomicLong clock = new AtomicLong(1_000_000);
-    private final ValidatorBook book = new ValidatorBook(clock::get);
+    private final ValidatorReports book = new ValidatorReports(clock::get);
 
     @Test
     void shouldAskVotingNodesNowAndThenAndForgetLostOnes() {

@@ -35,7 +35,7 @@ import org.flywaydb.core.Flyway;
 
 /** Creates the components that need settings. The others are beans with constructor injection. */
 @Singleton
-class Wiring {
+class WalletWiring {
 
     private static final String POSTGRESQL = "postgresql";
     private static final URI LOCAL_NODE = URI.create("http://127.0.0.1:8080");
@@ -45,18 +45,24 @@ class Wiring {
     private final Clock clock = Clock.systemUTC();
     private final SecureRandom random = new SecureRandom();
 
-    Wiring(WalletConfig config, @ConfigProperty(name = "rensa.production", defaultValue = "false") boolean production) {
+    WalletWiring(
+            WalletConfig config,
+            @ConfigProperty(name = "rensa.production", defaultValue = "false") boolean production) {
         this.config = config;
         this.production = production;
     }
 
     @Produces
     @Singleton
-    Clock clock() { return clock; }
+    Clock clock() {
+        return clock;
+    }
 
-@Produces
-@Singleton
-SecureRandom random() { return random; }
+    @Produces
+    @Singleton
+    SecureRandom random() {
+        return random;
+    }
 
     @Produces
     @Singleton

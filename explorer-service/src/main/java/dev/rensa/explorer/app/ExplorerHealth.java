@@ -6,7 +6,7 @@ import dev.rensa.explorer.index.IndexProgress;
 import dev.rensa.explorer.observe.Head;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.tree.Agreement;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.service.database.DatabaseException;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Readiness requires a writable database (the disk is not full) and a reachable node as the source of new data.
  */
 @Dependent
-class Health {
+class ExplorerHealth {
 
     @Produces
     @Liveness
@@ -44,7 +44,7 @@ class Health {
 
     @Produces
     @Readiness
-    HealthCheck nodes(NodeDirectory directory, TreeKeeper tree) {
+    HealthCheck nodes(NodeDirectory directory, TreeTracker tree) {
         return () -> {
             int reachable = directory.reachable().size();
             Agreement agreement = tree.agreement();

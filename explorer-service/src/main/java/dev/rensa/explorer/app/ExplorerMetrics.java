@@ -4,10 +4,10 @@ import dev.rensa.explorer.api.LiveEvents;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
-import dev.rensa.explorer.passport.PassportBook;
+import dev.rensa.explorer.passport.PassportCache;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.Agreement;
-import dev.rensa.explorer.tree.TreeKeeper;
+import dev.rensa.explorer.tree.TreeTracker;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
@@ -20,21 +20,21 @@ import java.util.function.Supplier;
 
 /** What an operator would alert on. */
 @Singleton
-class Metrics {
+class ExplorerMetrics {
 
     private final NodeDirectory directory;
-    private final TreeKeeper tree;
+    private final TreeTracker tree;
     private final ChainIndexer indexer;
-    private final PassportBook passports;
+    private final PassportCache passports;
     private final LiveEvents live;
     private final WriterLease lease;
     private final List<Gauge> gauges = new ArrayList<>();
 
-    Metrics(
+    ExplorerMetrics(
             NodeDirectory directory,
-            TreeKeeper tree,
+            TreeTracker tree,
             ChainIndexer indexer,
-            PassportBook passports,
+            PassportCache passports,
             LiveEvents live,
             WriterLease lease) {
         this.directory = directory;
@@ -125,7 +125,7 @@ class Metrics {
                 () -> tree.agreement().state() == Agreement.State.SPLIT ? 1 : 0);
     }
 
-    /** The registry outlives a restart within one process, and would go on asking the service that has ended. */
+    /** The registry outlives a restart within one process, and would keep calling the stopped service. */
     void unregister(@Observes ShutdownEvent event, MeterRegistry registry) {
         gauges.forEach(registry::remove);
         gauges.clear();

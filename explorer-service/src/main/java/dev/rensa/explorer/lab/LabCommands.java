@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Sends commands to several nodes concurrently and reports each result. Thread-safe. */
-public final class LabOrders {
+public final class LabCommands {
 
     /** Number of cached clients above which those with outdated addresses are evicted. */
     private static final int MAX_CLIENTS = 512;
@@ -32,19 +32,19 @@ public final class LabOrders {
     private final ExecutorService executor;
     private final Map<URI, LabNode> clients = new ConcurrentHashMap<>();
 
-    /** What a node is told to do. */
+    /** A command to a node. */
     @FunctionalInterface
     public interface Order {
 
-        void give(LabNode node) throws NodeRefusalException;
+        void send(LabNode node) throws NodeRefusalException;
     }
 
     /**
      * Creates an instance without sending any command.
      *
-     * @param executor runs each order; it should give every one a (virtual) thread
+     * @param executor runs each command on its own (virtual) thread
      */
-    public LabOrders(NodeDirectory directory, Function<URI, LabNode> connect, ExecutorService executor) {
+    public LabCommands(NodeDirectory directory, Function<URI, LabNode> connect, ExecutorService executor) {
         this.directory = directory;
         this.connect = connect;
         this.executor = executor;
@@ -57,7 +57,7 @@ public final class LabOrders {
 
     /** Those of them that have a lab. */
     public List<NodeView> withLab() {
-        return nodes().stream().filter(LabOrders::hasLab).toList();
+        return nodes().stream().filter(LabCommands::hasLab).toList();
     }
 
     /** Whether a node said that it has a lab. */
@@ -73,17 +73,17 @@ public final class LabOrders {
     /** Returns the client for a node. */
     public LabNode node(NodeView node) {
         if (clients.size() >= MAX_CLIENTS) {
-            forgetFormerAddresses();
+            evictFormerAddresses();
         }
         return clients.computeIfAbsent(node.url(), connect);
     }
 
-    /** Makes a client of its own for each node again: Quarkus has closed the existing ones. */
+    /** Creates new clients for all nodes, because Quarkus has closed the existing ones. */
     public void reconnect() {
         clients.clear();
     }
 
-    private void forgetFormerAddresses() {
+    private void evictFormerAddresses() {
         Set<URI> present = directory.views().stream().map(NodeView::url).collect(Collectors.toSet());
         clients.keySet().stream()
                 .filter(url -> !present.contains(url))
@@ -91,24 +91,24 @@ public final class LabOrders {
                 .forEach(url -> Optional.ofNullable(clients.remove(url)).ifPresent(LabNode::close));
     }
 
-    /** Gives each node its order, all at the same time, and waits for all. */
-    public List<OrderReport> give(Map<NodeView, Order> orders) {
+    /** Sends each node its command concurrently, and waits for all. */
+    public List<OrderReport> send(Map<NodeView, Order> orders) {
         Map<NodeView, Future<OrderReport>> given = new LinkedHashMap<>();
-        orders.forEach((node, order) -> given.put(node, executor.submit(() -> give(node, order))));
+        orders.forEach((node, order) -> given.put(node, executor.submit(() -> send(node, order))));
         List<OrderReport> reports = new ArrayList<>();
         given.forEach((node, report) -> reports.add(join(node, report)));
         return reports;
     }
 
-    /** The same order for all. */
-    public List<OrderReport> giveAll(Collection<NodeView> nodes, Order order) {
+    /** Sends the same command to all. */
+    public List<OrderReport> sendAll(Collection<NodeView> nodes, Order order) {
         Map<NodeView, Order> orders = new LinkedHashMap<>();
         nodes.forEach(node -> orders.put(node, order));
-        return give(orders);
+        return send(orders);
     }
 
     /**
-     * Parts two groups: each node with a lab cuts its links to all of the other group.
+     * Partitions two groups: each node with a lab cuts its links to all of the other group.
      *
      * @param forSeconds after what time the cuts heal by themselves; never if empty
      */
@@ -116,7 +116,7 @@ public final class LabOrders {
         Map<NodeView, Order> orders = new LinkedHashMap<>();
         left.forEach(node -> cut(node, right, forSeconds, orders));
         right.forEach(node -> cut(node, left, forSeconds, orders));
-        return give(orders);
+        return send(orders);
     }
 
     private static void cut(
@@ -130,7 +130,7 @@ public final class LabOrders {
 
     /** Heals all links of all nodes with a lab. */
     public List<OrderReport> heal() {
-        return giveAll(withLab(), LabNode::healAll);
+        return sendAll(withLab(), LabNode::healAll);
     }
 
     /**
@@ -141,15 +141,15 @@ public final class LabOrders {
         Map<String, LabView> views = new ConcurrentHashMap<>();
         Map<NodeView, Order> asks = new LinkedHashMap<>();
         nodes.stream()
-                .filter(LabOrders::hasLab)
+                .filter(LabCommands::hasLab)
                 .forEach(node -> asks.put(node, it -> views.put(node.identity(), it.lab())));
-        give(asks);
+        send(asks);
         return views;
     }
 
-    private OrderReport give(NodeView node, Order order) {
+    private OrderReport send(NodeView node, Order order) {
         try {
-            order.give(node(node));
+            order.send(node(node));
             return new OrderReport(node.identity(), nameOf(node), true, null, null);
         } catch (NodeRefusalException e) {
             return failed(node, e.problem().code(), String.valueOf(e.problem().detail()));

@@ -12,11 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what each node says about the validators, asked on its follower's thread when it has answered anyway. */
-public final class ValidatorBook implements ObservationListener {
+/** Keeps what each node says about the validators, requested on its follower's thread after a successful poll. */
+public final class ValidatorReports implements ObservationListener {
 
     /** Maximum delay before a page shows that no block becomes final. */
-    private static final long ASK_EVERY_MILLIS = 2_000;
+    private static final long POLL_INTERVAL_MILLIS = 2_000;
 
     /** Maximum number of cached nodes, more than are followed. Above it, all nodes are queried again. */
     private static final int MAX_NODES = 2_000;
@@ -26,8 +26,8 @@ public final class ValidatorBook implements ObservationListener {
 
     private record Told(long askedMillis, Optional<ValidatorsView> view) {}
 
-    /** An empty book; {@code clock} gives milliseconds since 1970-01-01 UTC. */
-    public ValidatorBook(LongSupplier clock) {
+    /** Creates an empty cache; {@code clock} gives milliseconds since 1970-01-01 UTC. */
+    public ValidatorReports(LongSupplier clock) {
         this.clock = clock;
     }
 
@@ -39,14 +39,14 @@ public final class ValidatorBook implements ObservationListener {
         String key = now.identity();
         Told told = byNode.get(key);
         long millis = clock.getAsLong();
-        if (!votes || (told != null && millis - told.askedMillis() < ASK_EVERY_MILLIS)) {
+        if (!votes || (told != null && millis - told.askedMillis() < POLL_INTERVAL_MILLIS)) {
             return;
         }
         if (byNode.size() > MAX_NODES) {
             byNode.clear();
         }
         try {
-            byNode.put(key, new Told(millis, client.validators().filter(ValidatorReportCheck::isSound)));
+            byNode.put(key, new Told(millis, client.validators().filter(ValidatorReportCheck::isValid)));
         } catch (NodeUnavailableException e) {
             // Its next status says whether it still answers.
             byNode.put(key, new Told(millis, told == null ? Optional.empty() : told.view()));

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * Pauses the miners and partitions the network during a story. Thread-safe, because a story can be cancelled during a
  * step.
  */
-final class Stage {
+final class StoryControls {
 
     /** Nodes undo the commands after this time, in case the explorer fails. Every step renews them. */
-    static final Duration STANDS = Duration.ofMinutes(15);
+    static final Duration COMMAND_DURATION = Duration.ofMinutes(15);
 
-    private static final Optional<Long> STANDS_SECONDS = Optional.of(STANDS.toSeconds());
+    private static final Optional<Long> COMMAND_SECONDS = Optional.of(COMMAND_DURATION.toSeconds());
 
     private final StoryPlan plan;
-    private final LabOrders orders;
+    private final LabCommands orders;
     private final NodeDirectory directory;
 
     /** Nodes whose miners must resume at the end, by node key. Guarded by this. */
-    private final Map<String, NodeView> resting = new LinkedHashMap<>();
+    private final Map<String, NodeView> paused = new LinkedHashMap<>();
 
-    Stage(StoryPlan plan, LabOrders orders, NodeDirectory directory) {
+    StoryControls(StoryPlan plan, LabCommands orders, NodeDirectory directory) {
         this.plan = plan;
         this.orders = orders;
         this.directory = directory;
@@ -40,11 +40,11 @@ final class Stage {
     ObservedNode client(NodeView node) {
         return directory
                 .client(node)
-                .orElseThrow(() -> new NodeUnavailableException("node " + LabOrders.nameOf(node) + " is gone"));
+                .orElseThrow(() -> new NodeUnavailableException("node " + LabCommands.nameOf(node) + " is gone"));
     }
 
     /** Pauses running miners and extends existing pauses. */
-    void restMiners() throws StoryFailedException {
+    void pauseMiners() throws StoryFailedException {
         List<NodeView> running = new ArrayList<>();
         for (NodeView node : plan.everybody()) {
             if (client(node).status().mining().running()) {
@@ -52,17 +52,17 @@ final class Stage {
             }
         }
         synchronized (this) {
-            running.forEach(node -> resting.put(node.identity(), node));
+            running.forEach(node -> paused.put(node.identity(), node));
         }
-        require("did not stop its miner", orders.giveAll(resting(), it -> it.stopMining(STANDS_SECONDS)));
+        require("did not stop its miner", orders.sendAll(paused(), it -> it.stopMining(COMMAND_SECONDS)));
     }
 
-    private synchronized List<NodeView> resting() {
-        return List.copyOf(resting.values());
+    private synchronized List<NodeView> paused() {
+        return List.copyOf(paused.values());
     }
 
     void cut() throws StoryFailedException {
-        require("did not cut its links", orders.split(plan.honest(), plan.attackers(), STANDS_SECONDS));
+        require("did not cut its links", orders.split(plan.honest(), plan.attackers(), COMMAND_SECONDS));
     }
 
     void heal() throws StoryFailedException {
@@ -91,9 +91,9 @@ final class Stage {
     @Nullable
     String clear() {
         Optional<String> cut = failure("did not heal its links", orders.heal());
-        Optional<String> still = failure("did not restart its miner", orders.giveAll(resting(), LabNode::startMining));
+        Optional<String> still = failure("did not restart its miner", orders.sendAll(paused(), LabNode::startMining));
         return cut.or(() -> still)
-                .map(left -> left + ". It recovers automatically within " + STANDS.toMinutes() + " minutes.")
+                .map(left -> left + ". It recovers automatically within " + COMMAND_DURATION.toMinutes() + " minutes.")
                 .orElse(null);
     }
 }

@@ -11,12 +11,12 @@ import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
 /** Liveness requires threads that make progress. Readiness requires a writable database and a node. */
-final class Health {
+final class WalletHealth {
 
     /** Longer than the longest wait for a database connection and a node's answers together. */
     private static final long MAX_SILENCE_MILLIS = 120_000;
 
-    private Health() {}
+    private WalletHealth() {}
 
     /** A restart can fix a hung writer or tracker. It cannot fix an unavailable database or node. */
     @Liveness
@@ -42,7 +42,7 @@ final class Health {
         }
     }
 
-    /** Whether a transfer that is accepted now could be written down. */
+    /** Whether a transfer that is accepted now could be stored. */
     @Readiness
     @Singleton
     static class StorageCheck implements HealthCheck {
