@@ -215,7 +215,7 @@ public class LabReader {
         right.forEach(node -> keys.add(node.identity()));
         return orders.nodes().stream()
                 .filter(node -> !keys.contains(node.identity()))
-                .map(LabCommands::nameOf)
+                .map(NodeView::name)
                 .toList();
     }
 }

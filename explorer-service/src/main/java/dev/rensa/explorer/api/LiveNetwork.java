@@ -117,7 +117,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         String json = events.publish("agreement", AgreementInfo.of(agreement));
         boolean isSplit = agreement.state() == Agreement.State.SPLIT;
         if (isSplit || split) {
-            recorder.told("agreement", json);
+            recorder.published("agreement", json);
         }
         split = isSplit;
     }
@@ -184,7 +184,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
                         report.head().height(),
                         report.head().hash().toHex()))
                 .toList();
-        recorder.told(PublishedEvent.KEYFRAME, events.text(new Keyframe(now, AgreementInfo.of(agreement))));
+        recorder.published(PublishedEvent.KEYFRAME, events.text(new Keyframe(now, AgreementInfo.of(agreement))));
     }
 
     private void publishHead(String node, long height, String hash, long millis) {
@@ -197,7 +197,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     }
 
     private void tell(String name, Object data) {
-        recorder.told(name, events.publish(name, data));
+        recorder.published(name, events.publish(name, data));
     }
 
     /** The index has advanced. */

@@ -21,9 +21,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Questions that only a node can answer. They go to a few nodes, best chain first, until one knows. */
+/** Requests that only a node can answer. They go to a few nodes, best chain first, until one knows. */
 @ApplicationScoped
 public class NodeQueries {
 
@@ -75,7 +76,7 @@ public class NodeQueries {
 
     /** The first 1,000 that wait at the best node. */
     List<TransactionInfo> waiting(String order) {
-        return told(firstAnswer(client -> Optional.of(client.mempool(order, LONG_MEMPOOL_PAGE))));
+        return transactions(require(client -> client.mempool(order, LONG_MEMPOOL_PAGE)));
     }
 
     /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
@@ -88,7 +89,7 @@ public class NodeQueries {
 
     /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
     List<TransactionInfo> waitingOf(String address) {
-        List<TransactionInfo> sent = told(firstAnswer(client -> Optional.of(client.mempoolOf(address))));
+        List<TransactionInfo> sent = transactions(require(client -> client.mempoolOf(address)));
         return Stream.concat(
                         sent.stream(),
                         waitingIfKnown().stream()
@@ -97,84 +98,55 @@ public class NodeQueries {
                 .toList();
     }
 
-    private static List<TransactionInfo> told(Optional<Answer<MempoolPage>> answer) {
-        return answer.orElseThrow(NodeQueries::nobody).value().transactions().stream()
-                .map(ChainViews::told)
-                .toList();
+    private static List<TransactionInfo> transactions(MempoolPage page) {
+        return page.transactions().stream().map(ChainViews::told).toList();
     }
 
     FeesView fees() {
-        return firstAnswer(client -> Optional.of(client.fees()))
-                .orElseThrow(NodeQueries::nobody)
-                .value();
+        return require(ObservedNode::fees);
     }
 
     /** What some nodes say of a transaction; those that do not answer are left out. */
     List<Answer<ExplanationView>> explanations(TransactionId id) {
-        List<Answer<ExplanationView>> answers = new ArrayList<>();
-        for (NodeView node : directory.bestFirst().stream().limit(MAX_ASKED).toList()) {
-            directory.client(node).ifPresent(client -> {
-                try {
-                    answers.add(new Answer<>(node, client.explain(id)));
-                } catch (NodeUnavailableException e) {
-                    // The node's follower detects and reports the failure.
-                }
-            });
-        }
-        return answers;
+        return answers(client -> Optional.of(client.explain(id))).toList();
     }
 
     /** Hands a transaction to the first node that answers. */
     SubmissionView submit(Transaction transaction) {
-        for (NodeView node : directory.bestFirst().stream().limit(MAX_ASKED).toList()) {
-            Optional<ObservedNode> client = directory.client(node);
-            if (client.isEmpty()) {
-                continue;
-            }
+        // The same bytes may be given to another node, because a transaction is mined only once.
+        return require(client -> {
             try {
-                return client.get().submit(transaction);
+                return client.submit(transaction);
             } catch (NodeRefusalException e) {
                 throw new ProblemException(e.problem());
-            } catch (NodeUnavailableException e) {
-                // The same bytes may be given to another node: a transaction is mined only once.
             }
-        }
-        throw nobody();
+        });
     }
 
-    private static ProblemException nobody() {
-        return new ProblemException(
-                ExplorerProblem.NO_NODE_ANSWERS,
-                "This call needs a node, and no node can be reached; /api/nodes says why.");
+    private <T> T require(Function<ObservedNode, T> request) {
+        return firstAnswer(client -> Optional.of(request.apply(client)))
+                .map(Answer::value)
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS,
+                        "This call needs a node, and no node can be reached; /api/nodes says why."));
     }
 
-    private <T> Optional<Answer<T>> firstAnswer(Question<T> question) {
-        List<NodeView> nodes = directory.bestFirst().stream().limit(MAX_ASKED).toList();
-        for (NodeView node : nodes) {
-            Optional<ObservedNode> client = directory.client(node);
-            if (client.isEmpty()) {
-                continue;
-            }
+    private <T> Optional<Answer<T>> firstAnswer(Function<ObservedNode, Optional<T>> request) {
+        return answers(request).findFirst();
+    }
+
+    /** Calls each node only when the stream needs its answer. */
+    private <T> Stream<Answer<T>> answers(Function<ObservedNode, Optional<T>> request) {
+        return directory.bestFirst().stream().limit(MAX_ASKED).flatMap(node -> {
             try {
-                Optional<T> answer = question.ask(client.get());
-                if (answer.isPresent()) {
-                    return Optional.of(new Answer<>(node, answer.get()));
-                }
+                return directory.client(node).flatMap(request).map(value -> new Answer<>(node, value)).stream();
             } catch (NodeUnavailableException e) {
-                // The node's follower detects and reports the failure. Try the next node.
+                // The node's follower detects and reports the failure.
+                return Stream.empty();
             }
-        }
-        return Optional.empty();
+        });
     }
 
     /** An answer and who gave it. */
-    record Answer<T>(NodeView node, T value) {
-        String nameOfNode() {
-            return node.report().map(report -> report.status().name()).orElse("");
-        }
-    }
-
-    private interface Question<T> {
-        Optional<T> ask(ObservedNode client);
-    }
+    record Answer<T>(NodeView node, T value) {}
 }

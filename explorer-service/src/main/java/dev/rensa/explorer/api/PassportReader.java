@@ -40,7 +40,8 @@ public class PassportReader {
                 .sorted(Comparator.comparingLong(TransactionObservation::timeMillis))
                 .toList();
         List<NodeExplanation> explanations = nodes.explanations(id).stream()
-                .map(answer -> new NodeExplanation(answer.node().identity(), answer.nameOfNode(), answer.value()))
+                .map(answer -> new NodeExplanation(
+                        answer.node().identity(), answer.node().name(), answer.value()))
                 .toList();
         Long first = stamps.isEmpty() ? null : stamps.getFirst().timeMillis();
         return new PassportInfo(id.toHex(), first, pages(stamps), explanations);

@@ -7,8 +7,8 @@ import dev.rensa.explorer.observe.ObservationListener;
 import dev.rensa.explorer.observe.ObservedNode;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
 import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import jakarta.inject.Singleton;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the propagation of blocks and transactions between nodes to subscribers. */

@@ -22,75 +22,57 @@ import java.util.function.Supplier;
 @Singleton
 class ExplorerMetrics {
 
-    private final NodeDirectory directory;
-    private final TreeTracker tree;
-    private final ChainIndexer indexer;
-    private final PassportCache passports;
-    private final LiveEvents live;
-    private final WriterLease lease;
+    private final MeterRegistry registry;
     private final List<Gauge> gauges = new ArrayList<>();
 
-    ExplorerMetrics(
+    ExplorerMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    /** After {@link Lifecycle}'s start, which makes the tables that the directory reads. */
+    void register(
+            @Observes StartupEvent event,
             NodeDirectory directory,
             TreeTracker tree,
             ChainIndexer indexer,
             PassportCache passports,
             LiveEvents live,
             WriterLease lease) {
-        this.directory = directory;
-        this.tree = tree;
-        this.indexer = indexer;
-        this.passports = passports;
-        this.live = live;
-        this.lease = lease;
-    }
-
-    /** After {@link Lifecycle}'s start, which makes the tables that the directory reads. */
-    void register(@Observes StartupEvent event, MeterRegistry registry) {
         gauge(
-                registry,
                 "rensa.explorer.nodes.known",
                 "Nodes and addresses shown",
                 () -> directory.views().size());
         gauge(
-                registry,
                 "rensa.explorer.nodes.reachable",
                 "Nodes of the network that answered last time",
                 () -> directory.reachable().size());
         gauge(
-                registry,
                 "rensa.explorer.index.height",
                 "Height of the highest indexed block",
                 () -> indexer.progress().height());
         gauge(
-                registry,
                 "rensa.explorer.index.lag.blocks",
                 "Blocks of the best chain that are not indexed yet",
                 () -> indexer.progress().lag());
         gauge(
-                registry,
                 "rensa.explorer.index.transactions.per.second",
                 "Transactions indexed lately while catching up, 0 otherwise",
                 () -> indexer.progress().transactionsPerSecond());
-        gauge(registry, "rensa.explorer.passports", "Transactions whose passports are kept", passports::size);
-        gauge(registry, "rensa.explorer.events.clients", "Open event streams", live::clientCount);
+        gauge("rensa.explorer.passports", "Transactions whose passports are kept", passports::size);
+        gauge("rensa.explorer.events.clients", "Open event streams", live::clientCount);
         gauge(
-                registry,
                 "rensa.explorer.agreement.depth.blocks",
                 "Blocks after the last common one",
                 () -> tree.agreement().depth());
         gauge(
-                registry,
                 "rensa.explorer.agreement.branches",
                 "Number of conflicting chains",
                 () -> tree.agreement().branches().size());
         seconds(
-                registry,
                 "rensa.explorer.agreement.age",
                 "Duration of the current state of the nodes: agreed, lagging or split",
                 () -> System.currentTimeMillis() - tree.agreement().sinceMillis());
         gauge(
-                registry,
                 "rensa.explorer.agreement.minority.nodes",
                 "Nodes that are not on the best branch",
                 () -> tree.agreement().branches().stream()
@@ -98,7 +80,6 @@ class ExplorerMetrics {
                         .mapToInt(branch -> branch.nodes().size())
                         .sum());
         seconds(
-                registry,
                 "rensa.explorer.nodes.clock.offset.max",
                 "Largest difference between a reachable node's clock and this explorer's",
                 () -> directory.reachable().stream()
@@ -106,7 +87,6 @@ class ExplorerMetrics {
                         .max()
                         .orElse(0));
         seconds(
-                registry,
                 "rensa.explorer.nodes.latency.max",
                 "Longest time that a reachable node took for its last answer",
                 () -> directory.reachable().stream()
@@ -114,31 +94,29 @@ class ExplorerMetrics {
                         .max()
                         .orElse(0));
         gauge(
-                registry,
                 "rensa.explorer.index.writer",
                 "1 if this explorer is the one that writes the index",
                 () -> lease.isHeld() ? 1 : 0);
         gauge(
-                registry,
                 "rensa.explorer.agreement.split",
                 "1 while the nodes are split",
                 () -> tree.agreement().state() == Agreement.State.SPLIT ? 1 : 0);
     }
 
     /** The registry outlives a restart within one process, and would keep calling the stopped service. */
-    void unregister(@Observes ShutdownEvent event, MeterRegistry registry) {
+    void unregister(@Observes ShutdownEvent event) {
         gauges.forEach(registry::remove);
         gauges.clear();
     }
 
-    private void seconds(MeterRegistry registry, String name, String description, Supplier<Number> millis) {
+    private void seconds(String name, String description, Supplier<Number> millis) {
         gauges.add(Gauge.builder(name, () -> millis.get().doubleValue() / 1_000)
                 .description(description)
                 .baseUnit("seconds")
                 .register(registry));
     }
 
-    private void gauge(MeterRegistry registry, String name, String description, Supplier<Number> value) {
+    private void gauge(String name, String description, Supplier<Number> value) {
         gauges.add(Gauge.builder(name, value).description(description).register(registry));
     }
 }

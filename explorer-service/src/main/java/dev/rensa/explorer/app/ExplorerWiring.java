@@ -11,8 +11,8 @@ import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
-import dev.rensa.explorer.index.ChainStore;
 import dev.rensa.explorer.index.IndexCursor;
+import dev.rensa.explorer.index.IndexStore;
 import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.RestLabNode;
 import dev.rensa.explorer.lab.StoryRunner;
@@ -215,7 +215,7 @@ class ExplorerWiring {
 
     @Produces
     @Singleton
-    ChainIndexer indexer(NodeDirectory directory, ChainStore store, @VirtualThreads ExecutorService executor) {
+    ChainIndexer indexer(NodeDirectory directory, IndexStore store, @VirtualThreads ExecutorService executor) {
         return new ChainIndexer(directory, store, executor, System::nanoTime);
     }
 

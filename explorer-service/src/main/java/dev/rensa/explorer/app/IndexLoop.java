@@ -2,9 +2,9 @@ package dev.rensa.explorer.app;
 
 import dev.rensa.explorer.api.LiveNetwork;
 import dev.rensa.explorer.index.ChainIndexer;
-import dev.rensa.explorer.index.ChainStore;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexProgress;
+import dev.rensa.explorer.index.IndexStore;
 import dev.rensa.protocol.crypto.BlockHash;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -21,7 +21,7 @@ class IndexLoop implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(IndexLoop.class);
 
     /** Polling interval for a new head. Users do not notice this delay, and a poll costs three primary-key reads. */
-    private static final long SEARCH_INTERVAL_MILLIS = 200;
+    private static final long POLL_INTERVAL_MILLIS = 200;
 
     /** How long shutdown waits for the current batch. The database rolls back a batch that takes longer. */
     private static final long STOP_SECONDS = 5;
@@ -30,23 +30,23 @@ class IndexLoop implements AutoCloseable {
     private static final long LONGEST_STEP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final ChainIndexer indexer;
-    private final ChainStore store;
+    private final IndexStore store;
     private final LiveNetwork live;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("index").daemon().factory());
 
     /** Owned by the index thread. */
-    private @Nullable BlockHash told;
+    private @Nullable BlockHash published;
 
     /** Owned by the index thread. */
     private boolean failing;
 
     /** Owned by the index thread. */
-    private boolean hindered;
+    private boolean blocked;
 
-    private volatile long turnedNanos = System.nanoTime();
+    private volatile long steppedNanos = System.nanoTime();
 
-    IndexLoop(ChainIndexer indexer, ChainStore store, LiveNetwork live) {
+    IndexLoop(ChainIndexer indexer, IndexStore store, LiveNetwork live) {
         this.indexer = indexer;
         this.store = store;
         this.live = live;
@@ -54,16 +54,16 @@ class IndexLoop implements AutoCloseable {
 
     void start() {
         var _ = thread.scheduleWithFixedDelay(
-                this::catchUp, SEARCH_INTERVAL_MILLIS, SEARCH_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                this::catchUp, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void catchUp() {
         try {
             boolean more = true;
             while (more && !thread.isShutdown()) {
-                turnedNanos = System.nanoTime();
+                steppedNanos = System.nanoTime();
                 more = indexer.step();
-                tell();
+                publishHeight();
             }
             if (failing) {
                 LOG.info("Indexing resumed");
@@ -83,25 +83,25 @@ class IndexLoop implements AutoCloseable {
     private void warnIfBlocked() {
         Optional<String> obstacle = indexer.obstacle();
         IndexProgress progress = indexer.progress();
-        if (obstacle.isPresent() && !hindered) {
+        if (obstacle.isPresent() && !blocked) {
             LOG.warnf(
                     "The index stays at height %d of %d: %s",
                     progress.height(), progress.targetHeight(), obstacle.get());
-            hindered = true;
+            blocked = true;
         } else if (obstacle.isEmpty() && progress.state() != IndexProgress.State.WAITING) {
-            hindered = false;
+            blocked = false;
         }
     }
 
     /** Whether the loop is running steps, including failed ones. */
     boolean isAlive() {
-        return System.nanoTime() - turnedNanos < LONGEST_STEP_NANOS;
+        return System.nanoTime() - steppedNanos < LONGEST_STEP_NANOS;
     }
 
-    private void tell() {
+    private void publishHeight() {
         IndexCursor cursor = store.cursor().orElse(null);
-        if (cursor != null && !cursor.hash().equals(told)) {
-            told = cursor.hash();
+        if (cursor != null && !cursor.hash().equals(published)) {
+            published = cursor.hash();
             live.indexed(cursor.height(), cursor.hash().toHex());
         }
     }

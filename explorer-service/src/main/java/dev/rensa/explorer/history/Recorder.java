@@ -42,7 +42,7 @@ public final class Recorder {
     private static final int MAX_ROUNDS = 1 + MAX_WAITING / MAX_WRITE;
 
     /** Maximum time that one cleanup may delay writes. */
-    private static final long FORGETTING_MILLIS = 2_000;
+    private static final long CLEANUP_MILLIS = 2_000;
 
     private final HistoryStore store;
     private final Supplier<Optional<BlockHash>> network;
@@ -58,10 +58,10 @@ public final class Recorder {
     private final Set<BlockHash> blocks = new LinkedHashSet<>();
 
     /** The store's term in which this explorer wrote last; none at first. Touched by the writing thread alone. */
-    private OptionalLong wrote = OptionalLong.empty();
+    private OptionalLong writtenTerm = OptionalLong.empty();
 
     /** A batch whose write failed or was not confirmed. Owned by the writing thread. */
-    private @Nullable HistoryBatch unsure;
+    private @Nullable HistoryBatch unconfirmed;
 
     private @Nullable BlockHash collectedFor;
 
@@ -73,7 +73,7 @@ public final class Recorder {
      */
     public record Limits(long millis, long rows) {}
 
-    /** A recorder that has seen nothing; {@code clock} gives milliseconds since 1970-01-01 UTC. */
+    /** Creates an empty recorder; {@code clock} gives milliseconds since 1970-01-01 UTC. */
     public Recorder(
             HistoryStore store,
             Supplier<Optional<BlockHash>> network,
@@ -90,7 +90,7 @@ public final class Recorder {
     }
 
     /** Records an event that was published. */
-    public void told(String name, String json) {
+    public void published(String name, String json) {
         long now = clock.getAsLong();
         synchronized (events) {
             if (events.size() < MAX_WAITING) {
@@ -123,23 +123,23 @@ public final class Recorder {
         }
         if (!now.equals(collectedFor)) {
             if (collectedFor != null) {
-                forgetWaiting();
+                clearBuffers();
             }
             collectedFor = now;
-            wrote = OptionalLong.empty();
+            writtenTerm = OptionalLong.empty();
         }
         if (!store.mayWrite()) {
-            leaveToTheWriter();
+            trimAsStandby();
             return;
         }
         OptionalLong term = OptionalLong.of(store.term());
-        if (!term.equals(wrote)) {
-            seeAgain();
-            dropKept(now);
-            wrote = term;
+        if (!term.equals(writtenTerm)) {
+            withdrawBatch();
+            dropStored(now);
+            writtenTerm = term;
         }
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            HistoryBatch again = unsure;
+            HistoryBatch again = unconfirmed;
             HistoryBatch batch = again != null ? again : take(now, round < roundsWithStamps ? MAX_WRITE : 0);
             if (batch.isEmpty() || !keep(batch, term.getAsLong()) || (again == null && !isFull(batch))) {
                 return;
@@ -156,7 +156,7 @@ public final class Recorder {
         if (!store.mayWrite()) {
             return;
         }
-        long until = clock.getAsLong() + FORGETTING_MILLIS;
+        long until = clock.getAsLong() + CLEANUP_MILLIS;
         int gone;
         do {
             gone = store.forget(bounds());
@@ -191,13 +191,13 @@ public final class Recorder {
 
     /** Unsaved data stays buffered. A failed write may have been committed, so the same batch is retried. */
     private boolean keep(HistoryBatch batch, long term) {
-        unsure = batch;
+        unconfirmed = batch;
         boolean kept = store.keep(batch, bounds(), term);
         if (!kept) {
-            seeAgain();
+            withdrawBatch();
             return false;
         }
-        unsure = null;
+        unconfirmed = null;
         synchronized (events) {
             for (int i = 0; i < batch.events().size(); i++) {
                 events.removeFirst();
@@ -208,9 +208,9 @@ public final class Recorder {
     }
 
     /** Only if another explorer is certainly the writer. Otherwise unsaved data would be lost. */
-    private void leaveToTheWriter() {
+    private void trimAsStandby() {
         long held = clock.getAsLong() - OVERLAP_MILLIS;
-        seeAgain();
+        withdrawBatch();
         dropBefore(held);
         passports.holdUnwritten(held);
     }
@@ -219,9 +219,9 @@ public final class Recorder {
      * Withdraws a batch that was not stored, or that another explorer's write invalidated. Its events and stamps stay
      * buffered.
      */
-    private void seeAgain() {
-        HistoryBatch batch = unsure;
-        unsure = null;
+    private void withdrawBatch() {
+        HistoryBatch batch = unconfirmed;
+        unconfirmed = null;
         if (batch != null) {
             synchronized (events) {
                 batch.blocks().forEach(block -> blocks.add(block.hash()));
@@ -230,21 +230,21 @@ public final class Recorder {
     }
 
     /** Skips data that the previous writer already stored, possibly with a slightly earlier time. */
-    private void dropKept(BlockHash now) {
+    private void dropStored(BlockHash now) {
         long newest = store.newestMillis(now);
-        Map<String, String> said = new HashMap<>();
+        Map<String, String> stored = new HashMap<>();
         for (PublishedEvent kept : store.events(now, newest - OVERLAP_MILLIS, newest, 0, MAX_WAITING)) {
-            EventKey saying = EventKey.of(kept);
-            said.put(saying.subject(), saying.what());
+            EventKey key = EventKey.of(kept);
+            stored.put(key.subject(), key.what());
         }
-        dropKeptStamps(newest - OVERLAP_MILLIS);
+        dropStoredStamps(newest - OVERLAP_MILLIS);
         dropBefore(newest + 1);
         synchronized (events) {
             events.removeIf(event -> {
-                EventKey saying = EventKey.of(event);
-                boolean again = saying.what().equals(said.get(saying.subject()));
+                EventKey key = EventKey.of(event);
+                boolean again = key.what().equals(stored.get(key.subject()));
                 if (!again) {
-                    said.remove(saying.subject());
+                    stored.remove(key.subject());
                 }
                 return again;
             });
@@ -252,7 +252,7 @@ public final class Recorder {
     }
 
     /** The previous writer was responsible for older entries, so they are not looked up in the store. */
-    private void dropKeptStamps(long held) {
+    private void dropStoredStamps(long held) {
         if (held > 0) {
             passports.dropUnwritten(entry -> entry.stamp().timeMillis() < held);
         }
@@ -276,8 +276,8 @@ public final class Recorder {
     }
 
     /** Observations of another network do not belong in this network's history. */
-    private void forgetWaiting() {
-        unsure = null;
+    private void clearBuffers() {
+        unconfirmed = null;
         synchronized (events) {
             events.clear();
             blocks.clear();

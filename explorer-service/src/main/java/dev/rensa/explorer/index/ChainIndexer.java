@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChainIndexer {
 
     private final NodeDirectory directory;
-    private final ChainStore store;
+    private final IndexStore store;
     private final BlockRun run;
     private final Speed speed;
     private final AtomicBoolean rebuildWanted = new AtomicBoolean();
@@ -46,7 +46,7 @@ public final class ChainIndexer {
      * @param executor runs questions to nodes, each on a (virtual) thread
      * @param nanoClock measures durations
      */
-    public ChainIndexer(NodeDirectory directory, ChainStore store, ExecutorService executor, LongSupplier nanoClock) {
+    public ChainIndexer(NodeDirectory directory, IndexStore store, ExecutorService executor, LongSupplier nanoClock) {
         this.directory = directory;
         this.store = store;
         this.run = new BlockRun(executor);

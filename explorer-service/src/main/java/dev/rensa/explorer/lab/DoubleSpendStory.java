@@ -125,7 +125,7 @@ final class DoubleSpendStory {
     }
 
     private static List<String> names(List<NodeView> nodes) {
-        return nodes.stream().map(LabCommands::nameOf).toList();
+        return nodes.stream().map(NodeView::name).toList();
     }
 
     /** Whether the story has ended and no work is in progress. */

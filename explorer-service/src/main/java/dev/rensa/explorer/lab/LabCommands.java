@@ -65,11 +65,6 @@ public final class LabCommands {
         return node.report().map(report -> report.status().lab()).orElse(false);
     }
 
-    /** A node's name for people. */
-    public static String nameOf(NodeView node) {
-        return node.report().map(report -> report.status().name()).orElse("");
-    }
-
     /** Returns the client for a node. */
     public LabNode node(NodeView node) {
         if (clients.size() >= MAX_CLIENTS) {
@@ -150,7 +145,7 @@ public final class LabCommands {
     private OrderReport send(NodeView node, Order order) {
         try {
             order.send(node(node));
-            return new OrderReport(node.identity(), nameOf(node), true, null, null);
+            return new OrderReport(node.identity(), node.name(), true, null, null);
         } catch (NodeRefusalException e) {
             return failed(node, e.problem().code(), String.valueOf(e.problem().detail()));
         } catch (NodeUnavailableException e) {
@@ -170,6 +165,6 @@ public final class LabCommands {
     }
 
     private static OrderReport failed(NodeView node, String code, String detail) {
-        return new OrderReport(node.identity(), nameOf(node), false, code, detail);
+        return new OrderReport(node.identity(), node.name(), false, code, detail);
     }
 }

@@ -40,7 +40,7 @@ final class StoryControls {
     ObservedNode client(NodeView node) {
         return directory
                 .client(node)
-                .orElseThrow(() -> new NodeUnavailableException("node " + LabCommands.nameOf(node) + " is gone"));
+                .orElseThrow(() -> new NodeUnavailableException("node " + node.name() + " is gone"));
     }
 
     /** Pauses running miners and extends existing pauses. */

@@ -92,7 +92,7 @@ final class StorySteps {
                 .mine(new MineRequest(accounts.attackerAddress(), 1))
                 .blocks();
         if (blocks == null || blocks.isEmpty()) {
-            throw new NodeUnavailableException("node " + LabCommands.nameOf(attacker) + " says that it mined no block");
+            throw new NodeUnavailableException("node " + attacker.name() + " says that it mined no block");
         }
         return blocks.getFirst();
     }

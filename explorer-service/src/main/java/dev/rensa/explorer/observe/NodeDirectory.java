@@ -157,7 +157,7 @@ public final class NodeDirectory {
         return byIdentity.values().stream()
                 .map(Entry::view)
                 .sorted(Comparator.<NodeView, Boolean>comparing(view -> view.reported() == null)
-                        .thenComparing(NodeDirectory::name)
+                        .thenComparing(NodeView::name)
                         .thenComparing(NodeView::identity))
                 .toList();
     }
@@ -199,9 +199,5 @@ public final class NodeDirectory {
 
     private static Head head(NodeView view) {
         return view.report().orElseThrow().head();
-    }
-
-    private static String name(NodeView view) {
-        return view.report().map(report -> report.status().name()).orElse("");
     }
 }

@@ -19,8 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * Follows whatever node answers at one address: asks its status when told to, and listens to its events while it is
- * reachable. Every event of a block asks the status again, so a head is seen as it changes and not a second later.
+ * Follows whatever node answers at one address: polls its status on request, and listens to its events while it is
+ * reachable. Every event of a block triggers a poll, so a head is seen as it changes and not a second later.
  */
 final class NodeFollower implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class NodeFollower implements AutoCloseable {
     private final Executor executor;
     private final LongSupplier clock;
 
-    private final AtomicBoolean pollWaits = new AtomicBoolean();
+    private final AtomicBoolean pollQueued = new AtomicBoolean();
     private final ReentrantLock polling = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -50,10 +50,10 @@ final class NodeFollower implements AutoCloseable {
             LongSupplier clock) {
         this.client = client;
         URI url = client.url();
-        this.chainEvents = new StreamReader(eventStreams.chain(), "events-" + url, this::heard);
+        this.chainEvents = new StreamReader(eventStreams.chain(), "events-" + url, this::onEvent);
         this.streams = eventStreams
                 .transactions()
-                .map(stream -> new StreamReader(stream, "transactions-" + url, this::heard))
+                .map(stream -> new StreamReader(stream, "transactions-" + url, this::onEvent))
                 .map(transactions -> List.of(chainEvents, transactions))
                 .orElse(List.of(chainEvents));
         this.directory = directory;
@@ -71,33 +71,35 @@ final class NodeFollower implements AutoCloseable {
         return lastContact;
     }
 
-    /** Takes the place of another address of the same node, so that the node stays reachable when that one is dropped. */
+    /**
+     * Takes the place of another address of the same node, so that the node stays reachable when that one is dropped.
+     */
     void takeOver(URI dropped) {
         directory.move(dropped, view, client);
     }
 
     /** Schedules a poll. Calls before it starts are combined into one. */
     void requestPoll() {
-        if (!closed.get() && pollWaits.compareAndSet(false, true)) {
+        if (!closed.get() && pollQueued.compareAndSet(false, true)) {
             try {
                 executor.execute(this::poll);
             } catch (RejectedExecutionException e) {
                 // The explorer is stopping.
-                pollWaits.set(false);
+                pollQueued.set(false);
             }
         }
     }
 
-    /** Asks the node now. */
+    /** Polls the node now. */
     void poll() {
         polling.lock();
         try {
-            pollWaits.set(false);
+            pollQueued.set(false);
             if (closed.get()) {
                 return;
             }
             NodeView previous = view;
-            view = ask(previous);
+            view = requestStatus(previous);
             lastContact = view.reachable() ? Contact.ANSWERED : Contact.FAILED;
             NodeView elsewhere;
             // The address may have been released during the request. Recording it then would list it permanently.
@@ -126,7 +128,7 @@ final class NodeFollower implements AutoCloseable {
         }
     }
 
-    private NodeView ask(NodeView previous) {
+    private NodeView requestStatus(NodeView previous) {
         long askedMillis = clock.getAsLong();
         long askedNanos = System.nanoTime();
         try {
@@ -143,7 +145,7 @@ final class NodeFollower implements AutoCloseable {
         }
     }
 
-    private void heard(NodeEvent event) {
+    private void onEvent(NodeEvent event) {
         if (!directory.isListed(view)) {
             return;
         }

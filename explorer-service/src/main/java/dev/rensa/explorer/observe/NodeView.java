@@ -38,7 +38,10 @@ public record NodeView(
      */
     public record Report(StatusView status, BlockHash network, Head head) {
 
-        /** Height of the highest block whose body the node never had, because it joined from a snapshot; 0 if it has all. */
+        /**
+         * Height of the highest block whose body the node never had, because it joined from a snapshot; 0 if it has
+         * all.
+         */
         public long baseHeight() {
             return status.snapshot() == null ? 0 : Math.max(0, status.snapshot().baseHeight());
         }
@@ -57,6 +60,11 @@ public record NodeView(
     /** The node's key, by which it is recognised wherever it answers; its address while the key is not known. */
     public String identity() {
         return reported == null ? url.toString() : reported.status().nodeKey();
+    }
+
+    /** The name that the node reports; empty before its first answer. */
+    public String name() {
+        return reported == null ? "" : reported.status().name();
     }
 
     /** Whether it answered last time and belongs to the network. */

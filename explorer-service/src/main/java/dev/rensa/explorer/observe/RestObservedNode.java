@@ -40,13 +40,13 @@ public final class RestObservedNode extends RestNode implements ObservedNode {
      * @param answerTimeout how long an answer may take
      */
     public RestObservedNode(URI url, Duration connectTimeout, Duration answerTimeout) {
-this(url, new NodeCalls(url, answerTimeout), connectTimeout);
-}
+        this(url, new NodeCalls(url, answerTimeout), connectTimeout);
+    }
 
-private RestObservedNode(URI url, NodeCalls calls, Duration connectTimeout) {
-super(calls, calls.client(connectTimeout).build(NodeApi.class));
-this.url = url;
-this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
+    private RestObservedNode(URI url, NodeCalls calls, Duration connectTimeout) {
+        super(calls, calls.client(connectTimeout).build(NodeApi.class));
+        this.url = url;
+        this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
     }
 
     @Override
@@ -141,6 +141,6 @@ this.quorum = calls.client(connectTimeout).build(QuorumApi.class);
 
     @Override
     public void close() {
-calls.close(api, quorum);
+        calls.close(api, quorum);
     }
 }

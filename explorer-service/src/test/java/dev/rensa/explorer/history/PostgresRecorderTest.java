@@ -67,7 +67,7 @@ class PostgresRecorderTest extends RecorderTest {
         tellBoth(dead, heir, "kept");
         dead.write();
         heir.write();
-        heir.told("too long ago", "{}");
+        heir.published("too long ago", "{}");
         clock.addAndGet(Recorder.OVERLAP_MILLIS + 1);
         tellBoth(dead, heir, "seen by the dead, not kept");
         heir.write();
@@ -84,13 +84,13 @@ class PostgresRecorderTest extends RecorderTest {
     void shouldLoseNothingWhileTheDatabaseIsAway() {
         TestDatabase own = TestDatabase.of(source);
         Recorder writer = recorder(own.history(LEASE, nanos::get));
-        writer.told("before", "{}");
+        writer.published("before", "{}");
         writer.write();
 
         own.beAway(true);
         nanos.addAndGet(LEASE.toNanos());
         clock.addAndGet(1);
-        writer.told("meanwhile", "{}");
+        writer.published("meanwhile", "{}");
         stamp(passports, 1);
         assertThatThrownBy(writer::write).isInstanceOf(DatabaseException.class);
         clock.addAndGet(Recorder.OVERLAP_MILLIS + 1);
@@ -148,7 +148,7 @@ class PostgresRecorderTest extends RecorderTest {
         assertThat(own.mayWrite()).isTrue();
         long former = own.term();
         Recorder other = explorer();
-        other.told("meanwhile", "{}");
+        other.published("meanwhile", "{}");
         TestDatabase.of(source).letTheLeaseEnd();
         nanos.addAndGet(LEASE.toNanos());
         other.write();
@@ -196,7 +196,7 @@ class PostgresRecorderTest extends RecorderTest {
         PassportCache both = new PassportCache(10);
         Recorder dead = explorer();
         Recorder heir = recorder(TestDatabase.of(source).history(LEASE, nanos::get), both);
-        dead.told("before", "{}");
+        dead.published("before", "{}");
         dead.write();
         stamp(both, 1);
         clock.addAndGet(Recorder.OVERLAP_MILLIS + 1);
@@ -219,8 +219,8 @@ class PostgresRecorderTest extends RecorderTest {
 
     private void tellBoth(Recorder one, Recorder other, String name) {
         clock.addAndGet(1);
-        one.told(name, "{}");
-        other.told(name, "{}");
+        one.published(name, "{}");
+        other.published(name, "{}");
     }
 
     /** A recorder as each process has one. */

@@ -62,10 +62,10 @@ class RecorderTest {
     @Test
     void shouldKeepEventsInTheirOrderAndGivePages() {
         for (int i = 1; i <= 5; i++) {
-            recorder.told("block", "{\"i\":" + i + "}");
+            recorder.published("block", "{\"i\":" + i + "}");
             clock.addAndGet(i % 2);
         }
-        recorder.told(PublishedEvent.KEYFRAME, "{}");
+        recorder.published(PublishedEvent.KEYFRAME, "{}");
         recorder.write();
 
         List<PublishedEvent> first = store.events(TestNetwork.HASH, 0, Long.MAX_VALUE, 0, 3);
@@ -187,12 +187,12 @@ class RecorderTest {
     @Test
     void shouldKeepNothingTwiceWhenAnAnswerIsLost() {
         NodeView node = watch.directory().views().getFirst();
-        recorder.told("block", "{}");
+        recorder.published("block", "{}");
         passports.transactionChanged(node, changed("pending", null));
         recorder.seen(watch.tree().snapshot().blocks().getFirst().hash());
         database.loseAnswers(true);
         assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
-        recorder.told("head", "{}");
+        recorder.published("head", "{}");
         assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
 
         database.loseAnswers(false);
@@ -206,7 +206,7 @@ class RecorderTest {
 
     @Test
     void shouldBringAgainWhatCouldNotBeKept() {
-        recorder.told("block", "{}");
+        recorder.published("block", "{}");
         recorder.seen(watch.tree().snapshot().blocks().getFirst().hash());
         database.failCommits(true);
         assertThatThrownBy(recorder::write).isInstanceOf(DatabaseException.class);
@@ -238,7 +238,7 @@ class RecorderTest {
 
     private void tell(Recorder into, String name, String json) {
         clock.addAndGet(1);
-        into.told(name, json);
+        into.published(name, json);
     }
 
     List<String> names() {
@@ -283,7 +283,7 @@ class RecorderTest {
     private void tellAndStamp(Recorder into, int round, int count) {
         NodeView node = watch.directory().views().getFirst();
         for (int i = 0; i < count; i++) {
-            into.told("head", "{}");
+            into.published("head", "{}");
             passports.transactionChanged(
                     node,
                     new TransactionChanged(

@@ -255,7 +255,7 @@ class ChainIndexerTest {
     @Test
     void shouldLeaveTheIndexToAnotherExplorerThatWasFaster() throws SQLException {
         TestWatch watch = new TestWatch(new FakeNode(1, TRUNK));
-        ChainStore store = database.store();
+        IndexStore store = database.store();
         run(indexer(watch, database));
         IndexCursor planned = store.cursor().orElseThrow();
         FakeNode ahead = new FakeNode(1, TRUNK.withEmpty(1));

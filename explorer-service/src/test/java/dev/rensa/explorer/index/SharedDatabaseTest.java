@@ -86,7 +86,7 @@ class SharedDatabaseTest {
 
     @Test
     void shouldNotWriteBehindItsSuccessorsBack() throws SQLException {
-        ChainStore sleeper = TestDatabase.of(source).store(LEASE, nanos::get);
+        IndexStore sleeper = TestDatabase.of(source).store(LEASE, nanos::get);
         ChainIndexer first = new ChainIndexer(watch.directory(), sleeper, executor, System::nanoTime);
         ChainIndexer heir = explorer();
         run(first);
@@ -107,7 +107,7 @@ class SharedDatabaseTest {
     @Test
     void shouldNotTakeAnAbsentDatabaseForAnotherExplorer() {
         TestDatabase database = TestDatabase.of(source);
-        ChainStore store = database.store(LEASE, nanos::get);
+        IndexStore store = database.store(LEASE, nanos::get);
         ChainIndexer alone = new ChainIndexer(watch.directory(), store, executor, System::nanoTime);
         run(alone);
 
@@ -155,7 +155,7 @@ class SharedDatabaseTest {
             }
         });
 
-        ChainStore store = database.store(LEASE, nanos::get);
+        IndexStore store = database.store(LEASE, nanos::get);
         for (int time = 0; time < TIMES && !reader.isDone(); time++) {
             store.begin(TestNetwork.GENESIS, true);
         }

@@ -5,8 +5,8 @@ import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.SqlAccountHistory;
 import dev.rensa.explorer.store.SqlChainQueries;
-import dev.rensa.explorer.store.SqlChainStore;
 import dev.rensa.explorer.store.SqlHistoryStore;
+import dev.rensa.explorer.store.SqlIndexStore;
 import dev.rensa.explorer.store.SqlReorganisationStore;
 import dev.rensa.explorer.store.WriterLease;
 import dev.rensa.explorer.tree.ReorganisationStore;
@@ -94,13 +94,13 @@ public final class TestDatabase {
     }
 
     /** A store as each process has one, with a lease of its own that ends at once when it is not used. */
-    ChainStore store() {
+    IndexStore store() {
         return store(Duration.ZERO, System::nanoTime);
     }
 
-    ChainStore store(Duration lease, LongSupplier nanoClock) {
+    IndexStore store(Duration lease, LongSupplier nanoClock) {
         Database database = new ExplorerDatabase(dataSource);
-        return new SqlChainStore(database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock));
+        return new SqlIndexStore(database, new SqlChainQueries(database), new WriterLease(database, lease, nanoClock));
     }
 
     public HistoryStore history() {

@@ -17,7 +17,7 @@ public final class LockFile implements Closeable {
     private static final System.Logger LOG = System.getLogger(LockFile.class.getName());
 
     /** Longer than a service needs to stop. Kubernetes starts the successor of a deleted pod while that pod stops. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
@@ -30,10 +30,10 @@ public final class LockFile implements Closeable {
 
     /** Locks the file until this is closed or the process ends. Returns false if another process keeps it for 30 s. */
     public boolean tryLock() throws IOException {
-        return tryLock(PATIENCE);
+        return tryLock(TIMEOUT);
     }
 
-    boolean tryLock(Duration patience) throws IOException {
+    boolean tryLock(Duration timeout) throws IOException {
         if (lockIfFree()) {
             return true;
         }
@@ -41,9 +41,9 @@ public final class LockFile implements Closeable {
                 System.Logger.Level.WARNING,
                 "Another process has locked {0}. Waiting up to {1} s for it to stop",
                 file,
-                patience.toSeconds());
+                timeout.toSeconds());
         long began = System.nanoTime();
-        while (System.nanoTime() - began < patience.toNanos()
+        while (System.nanoTime() - began < timeout.toNanos()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(RETRY_PAUSE.toNanos());
             if (lockIfFree()) {

@@ -19,7 +19,7 @@ public final class WorkLoop implements AutoCloseable {
 
     private final Step step;
     private final Duration pause;
-    private final Duration patience;
+    private final Duration timeout;
     private final Runnable last;
     private final Thread thread;
     private volatile boolean closed;
@@ -29,10 +29,10 @@ public final class WorkLoop implements AutoCloseable {
      *
      * @param name of the thread, which also names the work in the log
      * @param pause after a step that failed
-     * @param patience longest wait for the step in progress when the loop is closed
+     * @param timeout longest wait for the step in progress when the loop is closed
      */
-    public WorkLoop(String name, Duration pause, Duration patience, Step step) {
-        this(name, pause, patience, step, () -> {});
+    public WorkLoop(String name, Duration pause, Duration timeout, Step step) {
+        this(name, pause, timeout, step, () -> {});
     }
 
     /**
@@ -40,11 +40,11 @@ public final class WorkLoop implements AutoCloseable {
      *
      * @param last runs on the loop's thread after the last step
      */
-    public WorkLoop(String name, Duration pause, Duration patience, Step step, Runnable last) {
+    public WorkLoop(String name, Duration pause, Duration timeout, Step step, Runnable last) {
         this.step = step;
         this.last = last;
         this.pause = pause;
-        this.patience = patience;
+        this.timeout = timeout;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
     }
 
@@ -72,7 +72,7 @@ public final class WorkLoop implements AutoCloseable {
         }
         thread.interrupt();
         try {
-            thread.join(patience);
+            thread.join(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -87,7 +87,7 @@ public final class WorkLoop implements AutoCloseable {
             } catch (RuntimeException | Error e) {
                 if (!closed) {
                     LOG.log(System.Logger.Level.ERROR, thread.getName() + " failed; retrying", e);
-                    rest();
+                    pauseAfterFailure();
                 }
             }
         }
@@ -95,7 +95,7 @@ public final class WorkLoop implements AutoCloseable {
         last.run();
     }
 
-    private void rest() {
+    private void pauseAfterFailure() {
         try {
             Thread.sleep(pause);
         } catch (InterruptedException e) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeCalls {
 
     private static final int NOT_FOUND = 404;
-private static final Logger LOG = Logger.getLogger(NodeCalls.class);
+    private static final Logger LOG = Logger.getLogger(NodeCalls.class);
 
     /** A newer node may send more fields than this service knows. */
     private static final ObjectMapper LENIENT = JsonMapper.builder()
@@ -119,17 +119,19 @@ private static final Logger LOG = Logger.getLogger(NodeCalls.class);
     }
 
     /** Closes REST clients that {@link #client} has built. */
-public void close(Object... clients) {
-for (Object client : clients) {
-try {
-if (client instanceof Closeable closeable) { closeable.close(); }
-} catch (IOException e) {
-LOG.debugf(e, "The client of node %s could not be closed", url);
-}
-}
-}
+    public void close(Object... clients) {
+        for (Object client : clients) {
+            try {
+                if (client instanceof Closeable closeable) {
+                    closeable.close();
+                }
+            } catch (IOException e) {
+                LOG.debugf(e, "The client of node %s could not be closed", url);
+            }
+        }
+    }
 
-private <T> T present(@Nullable T answer) {
+    private <T> T present(@Nullable T answer) {
         if (answer == null) {
             throw new NodeUnavailableException("the node at " + url + " sent an empty response");
         }
@@ -159,8 +161,8 @@ private <T> T present(@Nullable T answer) {
         }
         return new NodeRefusalException(problem(answer)
                 .filter(problem -> problem.code() != null && problem.detail() != null)
-                .orElseThrow(
-                        () -> new NodeUnavailableException("the node at " + url + " refused without a reason", answer)));
+                .orElseThrow(() ->
+                        new NodeUnavailableException("the node at " + url + " refused without a reason", answer)));
     }
 
     private static Optional<Problem> problem(WebApplicationException answer) {
@@ -172,7 +174,9 @@ private <T> T present(@Nullable T answer) {
     }
 
     private NodeUnavailableException unavailable(Exception failure) {
-return failure instanceof NodeUnavailableException known ? known : new NodeUnavailableException(describe(failure), failure);
+        return failure instanceof NodeUnavailableException known
+                ? known
+                : new NodeUnavailableException(describe(failure), failure);
     }
 
     private String describe(Exception failure) {

@@ -37,7 +37,12 @@ public final class NodePool<T> {
      * @param keep how long an address stays in use after no source lists it
      * @param clock in milliseconds
      */
-    public NodePool(NodeSources sources, Function<URI, T> factory, BiConsumer<URI, T> onRemoval, Duration keep, LongSupplier clock) {
+    public NodePool(
+            NodeSources sources,
+            Function<URI, T> factory,
+            BiConsumer<URI, T> onRemoval,
+            Duration keep,
+            LongSupplier clock) {
         this.sources = sources;
         this.factory = factory;
         this.onRemoval = onRemoval;
@@ -60,10 +65,14 @@ public final class NodePool<T> {
     }
 
     /** The current clients, at most one per address. Never blocks. */
-    public List<T> clients() { return clients; }
+    public List<T> clients() {
+        return clients;
+    }
 
     /** Names in the configuration that do not resolve, each with the reason. */
-    public Map<String, String> troubles() { return sources.troubles(); }
+    public Map<String, String> troubles() {
+        return sources.troubles();
+    }
 
     private void update(Set<URI> listed) {
         long now = clock.getAsLong();
@@ -79,7 +88,10 @@ public final class NodePool<T> {
         });
         entries.keySet().removeAll(removed.keySet());
         // Of two addresses of one node the first is used. It must not be the one that is about to be dropped.
-        clients = entries.entrySet().stream().sorted(Comparator.comparing(each -> !listed.contains(each.getKey()))).map(each -> each.getValue().client()).toList();
+        clients = entries.entrySet().stream()
+                .sorted(Comparator.comparing(each -> !listed.contains(each.getKey())))
+                .map(each -> each.getValue().client())
+                .toList();
         removed.forEach(onRemoval);
     }
 }

@@ -10,7 +10,9 @@ import dev.rensa.protocol.genesis.Genesis;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Calls a node through the REST contract that the node itself implements. A service adds the calls that only it needs. */
+/**
+ * Calls a node through the REST contract that the node itself implements. A service adds the calls that only it needs.
+ */
 public class RestNode implements RemoteNode {
 
     protected final NodeCalls calls;
@@ -22,28 +24,43 @@ public class RestNode implements RemoteNode {
     }
 
     @Override
-    public StatusView status() { return calls.require(api::status); }
+    public StatusView status() {
+        return calls.require(api::status);
+    }
 
     @Override
-    public Genesis genesis() { return calls.require(() -> api.genesis().toGenesis()); }
+    public Genesis genesis() {
+        return calls.require(() -> api.genesis().toGenesis());
+    }
 
     @Override
-    public AccountView account(String address) { return calls.require(() -> api.account(address)); }
+    public AccountView account(String address) {
+        return calls.require(() -> api.account(address));
+    }
 
     @Override
-    public FeesView fees() { return calls.require(api::fees); }
+    public FeesView fees() {
+        return calls.require(api::fees);
+    }
 
     @Override
-    public Optional<BlockHash> hashAt(long height) { return header(height, header -> BlockHash.fromHex(header.hash())); }
+    public Optional<BlockHash> hashAt(long height) {
+        return header(height, header -> BlockHash.fromHex(header.hash()));
+    }
 
     /**
      * Reads the canonical header at a height. A malformed header is reported as a node failure. The page is empty above
      * the tip, so a 404 is an error.
      */
     protected <T> Optional<T> header(long height, Function<HeaderView, T> reader) {
-        return calls.require(() -> api.headers(height, 1).headers().stream().filter(header -> header.height() == height).findFirst().map(reader));
+        return calls.require(() -> api.headers(height, 1).headers().stream()
+                .filter(header -> header.height() == height)
+                .findFirst()
+                .map(reader));
     }
 
     @Override
-    public void close() { calls.close(api); }
+    public void close() {
+        calls.close(api);
+    }
 }

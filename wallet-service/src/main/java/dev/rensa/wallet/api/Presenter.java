@@ -20,6 +20,7 @@ import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferNotice;
 import dev.rensa.wallet.transfer.TransferState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,23 @@ public final class Presenter {
     }
 
     Views.WalletView wallet(Wallet wallet, @Nullable String mnemonic) {
+        return wallet(wallet, mnemonic, List.of(), null);
+    }
+
+    /** A wallet with what a node says of each of its accounts, in their order. */
+    Views.WalletView wallet(Wallet wallet, List<AccountView> seen) {
+        return wallet(wallet, null, seen, null);
+    }
+
+    /** The view has no balances if {@code seen} is empty. */
+    private Views.WalletView wallet(
+            Wallet wallet, @Nullable String mnemonic, List<AccountView> seen, @Nullable String balanceProblem) {
+        List<Views.WalletAccountView> accounts = new ArrayList<>();
+        for (Account account : wallet.accounts()) {
+            accounts.add(account(account, wallet.watchOnly(), seen.isEmpty() ? null : seen.get(accounts.size())));
+        }
+        Long balance =
+                seen.stream().map(AccountView::balance).reduce(Math::addExact).orElse(null);
         return new Views.WalletView(
                 wallet.id().value(),
                 wallet.label(),
@@ -67,53 +85,18 @@ public final class Presenter {
                 wallet.watchOnly(),
                 address(wallet.accounts().getFirst().key()),
                 mnemonic,
-                null,
-                null,
-                null,
-                null,
-                wallet.accounts().stream()
-                        .map(account -> account(account, wallet.watchOnly(), null))
-                        .toList());
-    }
-
-    /** A wallet with what a node says of each of its accounts, in their order. */
-    Views.WalletView wallet(Wallet wallet, List<AccountView> seen) {
-        List<Views.WalletAccountView> accounts = new java.util.ArrayList<>();
-        long balance = 0;
-        long pending = 0;
-        for (int i = 0; i < seen.size(); i++) {
-            accounts.add(account(wallet.accounts().get(i), wallet.watchOnly(), seen.get(i)));
-            balance = Math.addExact(balance, seen.get(i).balance());
-            pending = Math.addExact(pending, seen.get(i).pendingBalance());
-        }
-        return new Views.WalletView(
-                wallet.id().value(),
-                wallet.label(),
-                wallet.createdAtMillis(),
-                wallet.watchOnly(),
-                address(wallet.accounts().getFirst().key()),
-                null,
                 balance,
-                Amount.ofMon(balance).toCoins(),
-                pending,
-                null,
+                balance == null ? null : Amount.ofMon(balance).toCoins(),
+                seen.stream()
+                        .map(AccountView::pendingBalance)
+                        .reduce(Math::addExact)
+                        .orElse(null),
+                balanceProblem,
                 accounts);
     }
 
     Views.WalletView walletWithoutBalance(Wallet wallet, String problem) {
-        Views.WalletView view = wallet(wallet, (String) null);
-        return new Views.WalletView(
-                view.id(),
-                view.label(),
-                view.createdAtMillis(),
-                view.watchOnly(),
-                view.address(),
-                null,
-                null,
-                null,
-                null,
-                problem,
-                view.accounts());
+        return wallet(wallet, null, List.of(), problem);
     }
 
     Views.WalletAccountView account(Account account, boolean watchOnly, @Nullable AccountView seen) {

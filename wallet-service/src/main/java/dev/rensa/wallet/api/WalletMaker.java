@@ -21,39 +21,39 @@ final class WalletMaker {
         this.presenter = presenter;
     }
 
-    Views.WalletView make(String label, RequestBodies.NewWallet request, Wallets.Alongside alongside) {
+    Views.WalletView make(String label, RequestBodies.NewWallet request, Wallets.WriteScope scope) {
         List<String> addresses = request.addresses();
         if (addresses != null) {
-            return watch(label, request, addresses, alongside);
+            return watch(label, request, addresses, scope);
         }
         char[] passphrase = Objects.requireNonNullElse(request.passphrase(), "").toCharArray();
         try {
-            return make(label, request, passphrase, alongside);
+            return make(label, request, passphrase, scope);
         } finally {
             Arrays.fill(passphrase, '\0');
         }
     }
 
     private Views.WalletView make(
-            String label, RequestBodies.NewWallet request, char[] passphrase, Wallets.Alongside alongside) {
+            String label, RequestBodies.NewWallet request, char[] passphrase, Wallets.WriteScope scope) {
         String words = request.mnemonic();
         if (words != null) {
             if (request.words() != null) {
                 throw ProblemException.malformed("the field `words` cannot be combined with `mnemonic`");
             }
             try (Mnemonic mnemonic = Mnemonic.parse(words)) {
-                return presenter.wallet(wallets.importMnemonic(label, mnemonic, passphrase, alongside), (String) null);
+                return presenter.wallet(wallets.importMnemonic(label, mnemonic, passphrase, scope), (String) null);
             }
         }
         int count = request.words() == null ? DEFAULT_WORDS : request.words();
-        Wallets.Created created = wallets.create(label, count, passphrase, alongside);
+        Wallets.Created created = wallets.create(label, count, passphrase, scope);
         try (Mnemonic mnemonic = created.mnemonic()) {
             return presenter.wallet(created.wallet(), mnemonic.words());
         }
     }
 
     private Views.WalletView watch(
-            String label, RequestBodies.NewWallet request, List<String> addresses, Wallets.Alongside alongside) {
+            String label, RequestBodies.NewWallet request, List<String> addresses, Wallets.WriteScope scope) {
         if (request.mnemonic() != null || request.words() != null || request.passphrase() != null) {
             throw ProblemException.malformed("a wallet with `addresses` is watch-only: omit the mnemonic's fields");
         }
@@ -62,6 +62,6 @@ final class WalletMaker {
                 .map(address -> RequestReader.address(address, "addresses", presenter.prefix()))
                 .distinct()
                 .toList();
-        return presenter.wallet(wallets.watch(label, keys, alongside), (String) null);
+        return presenter.wallet(wallets.watch(label, keys, scope), (String) null);
     }
 }

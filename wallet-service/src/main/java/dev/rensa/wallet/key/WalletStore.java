@@ -15,8 +15,8 @@ public interface WalletStore {
     void add(Wallet wallet, Optional<String> sealedSecret);
 
     /**
-     * Writes a further account of a wallet with a secret, and takes it over from a wallet that only watched it; false if
-     * its index is taken already.
+     * Writes a further account of a wallet with a secret, and takes it over from a wallet that only watched it; false
+     * if its index is taken already.
      */
     boolean addAccount(Account account);
 
@@ -40,6 +40,6 @@ public interface WalletStore {
 
     void rename(WalletId id, String label);
 
-    /** Names an account; null takes its name away. */
+    /** Names an account; null removes its name. */
     void rename(WalletId id, int index, @Nullable String label);
 }

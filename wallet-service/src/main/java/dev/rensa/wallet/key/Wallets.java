@@ -25,7 +25,7 @@ public final class Wallets {
     /** Maximum number of cached paying wallets. With 1,000 accounts each they use about 40 MiB. */
     private static final int MAX_PAYERS = 256;
 
-    private static final Alongside ALONE = (wallet, store) -> store.run();
+    private static final WriteScope NO_SCOPE = (wallet, store) -> store.run();
 
     private final WalletStore store;
     private final Vault vault;
@@ -61,12 +61,12 @@ public final class Wallets {
      * @param passphrase BIP-39 passphrase, or empty; it is needed to restore the wallet
      */
     public Created create(String label, int words, char[] passphrase) {
-        return create(label, words, passphrase, ALONE);
+        return create(label, words, passphrase, NO_SCOPE);
     }
 
-    public Created create(String label, int words, char[] passphrase, Alongside alongside) {
+    public Created create(String label, int words, char[] passphrase, WriteScope scope) {
         Mnemonic mnemonic = Mnemonic.generate(random, words);
-        return new Created(importMnemonic(label, mnemonic, passphrase, alongside), mnemonic);
+        return new Created(importMnemonic(label, mnemonic, passphrase, scope), mnemonic);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class Wallets {
      * @throws WalletExistsException if a wallet holds it
      */
     public Wallet importMnemonic(String label, Mnemonic mnemonic) {
-        return importMnemonic(label, mnemonic, new char[0], ALONE);
+        return importMnemonic(label, mnemonic, new char[0], NO_SCOPE);
     }
 
     /**
@@ -84,9 +84,9 @@ public final class Wallets {
      * @param passphrase BIP-39's, empty for none
      * @throws WalletExistsException if a wallet holds it
      */
-    public Wallet importMnemonic(String label, Mnemonic mnemonic, char[] passphrase, Alongside alongside) {
+    public Wallet importMnemonic(String label, Mnemonic mnemonic, char[] passphrase, WriteScope scope) {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
-            return add(newId(), label, secret, alongside);
+            return add(newId(), label, secret, scope);
         }
     }
 
@@ -97,10 +97,10 @@ public final class Wallets {
      * @throws WalletExistsException if a wallet holds one of them
      */
     public Wallet watch(String label, List<PublicKey> keys) {
-        return watch(label, keys, ALONE);
+        return watch(label, keys, NO_SCOPE);
     }
 
-    public synchronized Wallet watch(String label, List<PublicKey> keys, Alongside alongside) {
+    public synchronized Wallet watch(String label, List<PublicKey> keys, WriteScope scope) {
         keys.forEach(this::requireUnheld);
         WalletId id = newId();
         long now = clock.millis();
@@ -109,7 +109,7 @@ public final class Wallets {
             accounts.add(new Account(id, accounts.size(), key, now, null));
         }
         Wallet wallet = new Wallet(id, label, now, true, accounts);
-        alongside.write(wallet, () -> store.add(wallet, Optional.empty()));
+        scope.write(wallet, () -> store.add(wallet, Optional.empty()));
         return wallet;
     }
 
@@ -118,7 +118,7 @@ public final class Wallets {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), new char[0]);
                 PrivateKey first = AccountKeys.derive(secret, 0)) {
             Optional<Wallet> known = store.payerOf(first.publicKey()).flatMap(store::find);
-            return known.isPresent() ? known.get() : add(id, label, secret, ALONE);
+            return known.isPresent() ? known.get() : add(id, label, secret, NO_SCOPE);
         }
     }
 
@@ -126,7 +126,7 @@ public final class Wallets {
         store.rename(id, label);
     }
 
-    /** Names an account; null takes its name away. */
+    /** Names an account; null removes its name. */
     public void rename(WalletId id, int index, @Nullable String label) {
         store.rename(id, index, label);
     }
@@ -193,7 +193,7 @@ public final class Wallets {
         }
         try (WalletSecret secret = secret(wallet.id());
                 PrivateKey key = AccountKeys.derive(secret, index)) {
-            requirePayableByNobody(key.publicKey());
+            requireNoPayer(key.publicKey());
             Account account = new Account(wallet.id(), index, key.publicKey(), clock.millis(), label);
             if (!store.addAccount(account)) {
                 throw new IllegalStateException("another request added this account at the same time: try again");
@@ -247,16 +247,16 @@ public final class Wallets {
         }
     }
 
-    private synchronized Wallet add(WalletId id, String label, WalletSecret secret, Alongside alongside) {
+    private synchronized Wallet add(WalletId id, String label, WalletSecret secret, WriteScope scope) {
         try (PrivateKey first = AccountKeys.derive(secret, 0)) {
-            requirePayableByNobody(first.publicKey());
+            requireNoPayer(first.publicKey());
             long now = clock.millis();
             Wallet wallet =
                     new Wallet(id, label, now, false, List.of(new Account(id, 0, first.publicKey(), now, null)));
             byte[] bytes = secret.toBytes();
             try {
                 String sealed = vault.box().seal(bytes, place(id));
-                alongside.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
+                scope.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
             } finally {
                 Arrays.fill(bytes, (byte) 0);
             }
@@ -271,7 +271,7 @@ public final class Wallets {
     }
 
     /** A watch-only wallet does not prevent another wallet from owning the account. */
-    private void requirePayableByNobody(PublicKey key) {
+    private void requireNoPayer(PublicKey key) {
         store.payerOf(key).ifPresent(holder -> {
             throw new WalletExistsException(holder);
         });
@@ -345,7 +345,7 @@ public final class Wallets {
     }
 
     /** Writes a wallet and related data atomically. */
-    public interface Alongside {
+    public interface WriteScope {
         void write(Wallet wallet, Runnable store);
     }
 

@@ -9,15 +9,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Gatherers;
 
 /**
  * Accounts as the best node sees them. A thousand requests for one account at the same moment ask the node once.
@@ -78,30 +74,9 @@ public final class AccountViews {
      * @throws NodeUnavailableException if no node answers for one of them
      */
     public List<AccountView> getAll(List<PublicKey> keys) {
-        Semaphore turns = new Semaphore(MAX_AT_ONCE);
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<AccountView>> answers = keys.stream()
-                    .map(key -> CompletableFuture.supplyAsync(() -> inTurn(turns, key), executor))
-                    .toList();
-            return answers.stream().map(AccountViews::joined).toList();
-        }
-    }
-
-    private AccountView inTurn(Semaphore turns, PublicKey key) {
-        turns.acquireUninterruptibly();
-        try {
-            return get(key);
-        } finally {
-            turns.release();
-        }
-    }
-
-    private static AccountView joined(CompletableFuture<AccountView> answer) {
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            throw unwrapped(e, e.getCause());
-        }
+        return keys.stream()
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, this::get))
+                .toList();
     }
 
     private static AccountView answer(Entry shared) {
@@ -113,14 +88,10 @@ public final class AccountViews {
             Thread.currentThread().interrupt();
             throw new NodeUnavailableException("interrupted while waiting for a node", e);
         } catch (ExecutionException e) {
-            throw unwrapped(e, e.getCause());
+            throw e.getCause() instanceof NodeUnavailableException unavailable
+                    ? unavailable
+                    : new IllegalStateException("a call to a node failed unexpectedly", e);
         }
-    }
-
-    private static RuntimeException unwrapped(Exception wrapper, @Nullable Throwable cause) {
-        return cause instanceof NodeUnavailableException unavailable
-                ? unavailable
-                : new IllegalStateException("a call to a node failed unexpectedly", wrapper);
     }
 
     private void ask(String address, CompletableFuture<AccountView> answer) {

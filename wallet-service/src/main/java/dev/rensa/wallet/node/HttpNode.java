@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class HttpNode extends RestNode implements Node {
 
     private final String url;
-    
 
     /**
      * Prepares a client; nothing is sent yet.
@@ -43,7 +42,7 @@ public final class HttpNode extends RestNode implements Node {
     /** With a client that exists already. */
     HttpNode(URI url, NodeCalls calls, NodeApi api) {
         super(calls, api);
-this.url = url.toString();
+        this.url = url.toString();
     }
 
     @Override
@@ -66,7 +65,7 @@ this.url = url.toString();
         } catch (NodeRefusalException e) {
             throw new SubmissionRefusedException(
                     e.problem().code(), "the node at " + url + " refuses transactions: " + e.getMessage());
-        } 
+        }
     }
 
     @Override
@@ -90,7 +89,7 @@ this.url = url.toString();
             return calls.find(request);
         } catch (BelowBaseException e) {
             return Optional.empty();
-        } 
+        }
     }
 
     @Override

@@ -59,7 +59,8 @@ final class ApprovalRequests {
                 clock.millis(),
                 null,
                 null,
-                null);
+                null,
+                false);
         if (approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())) {
             return Optional.of(approval);
         }

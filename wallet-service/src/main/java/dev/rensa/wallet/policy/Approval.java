@@ -27,36 +27,6 @@ public record Approval(
         @Nullable String transferId,
         boolean restored) {
 
-    /** Creates an approval that was not restored as open from a backup. */
-    public Approval(
-            String id,
-            String network,
-            String wallet,
-            String request,
-            @Nullable String idempotencyKey,
-            String requestHash,
-            String state,
-            String requestedBy,
-            long createdAtMillis,
-            @Nullable String decidedBy,
-            @Nullable Long decidedAtMillis,
-            @Nullable String transferId) {
-        this(
-                id,
-                network,
-                wallet,
-                request,
-                idempotencyKey,
-                requestHash,
-                state,
-                requestedBy,
-                createdAtMillis,
-                decidedBy,
-                decidedAtMillis,
-                transferId,
-                false);
-    }
-
     public static final String WAITING = "awaiting-approval";
     public static final String APPROVED = "approved";
     public static final String REFUSED = "refused";

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Replicas and their accounts in two tables. A replica is alive as long as its row is there; deleting the row deletes
- * its accounts with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after
+ * Replicas and the accounts that they hold (table {@code lane}). A replica is alive as long as its row is there; deleting the row deletes
+ * its claims with it. Its own writes lock that row, so a row is never deleted under a write, and no write comes after
  * its deletion.
  */
 @Singleton

@@ -88,7 +88,7 @@ final class ChainFollower {
     }
 
     /** Whether this block is on the followed chain, or too deep to be looked up or reorganised. */
-    boolean stands(long height, BlockHash hash) {
+    boolean isCanonical(long height, BlockHash hash) {
         BlockHash known = followed.get(height);
         return known == null ? height < height() : known.equals(hash);
     }

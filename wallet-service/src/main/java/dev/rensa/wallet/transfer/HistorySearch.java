@@ -60,20 +60,20 @@ final class HistorySearch {
      * @throws UnknownHistoryException if only blocks are left that no node has
      */
     void resume(CanonicalChain chain, ChainFollower follower) {
-        Optional<SearchProgress> asked = received.search(network.hash());
-        if (asked.isEmpty()
+        Optional<SearchProgress> requested = received.search(network.hash());
+        if (requested.isEmpty()
                 || !writer.call(network.hash(), state -> state.leases().holdsChain())) {
             aheadOf = 0;
             return;
         }
-        SearchProgress search = asked.get();
+        SearchProgress search = requested.get();
         Long fixed = search.endHeight();
         // A chain that was reset may be shorter; the follower reads what comes.
         long end = fixed == null ? follower.height() : Math.min(fixed, follower.height());
         try {
             long next = search.nextHeight();
             read(chain, follower, next, end).ifPresent(read -> {
-                enter(read, follower, new SearchProgress(search.request(), next + read.size(), end));
+                apply(read, follower, new SearchProgress(search.request(), next + read.size(), end));
                 aheadOf = 0;
             });
         } catch (UnknownHistoryException e) {
@@ -92,7 +92,7 @@ final class HistorySearch {
             throw why;
         }
         read(chain, follower, ahead, end).ifPresent(read -> {
-            enter(read, follower, stays);
+            apply(read, follower, stays);
             ahead += read.size();
         });
     }
@@ -113,7 +113,7 @@ final class HistorySearch {
         return Optional.of(blocks);
     }
 
-    private void enter(List<Block> blocks, ChainFollower follower, SearchProgress progress) {
+    private void apply(List<Block> blocks, ChainFollower follower, SearchProgress progress) {
         List<ReceivedPayment> found = incomes.read(blocks);
         writer.run(network.hash(), state -> {
             if (state.leases().holdsChain()) {

@@ -37,13 +37,13 @@ final class TakeoverCheck {
             monitor.report();
             Optional<MinedPosition> place = place(transfer, chain);
             if (place.isPresent()
-                    && !follower.stands(
+                    && !follower.isCanonical(
                             place.get().position().height(),
                             place.get().position().hash())) {
                 continue;
             }
             writer.run(network.hash(), state -> {
-                enter(state.journal(), transfer, place, follower);
+                apply(state.journal(), transfer, place, follower);
                 state.unchecked().remove(transfer);
                 state.journal().commit();
             });
@@ -68,7 +68,7 @@ final class TakeoverCheck {
         }
     }
 
-    private static void enter(
+    private static void apply(
             TransferJournal journal, Transfer seen, Optional<MinedPosition> place, ChainFollower follower) {
         Transfer current = journal.open().current(seen.id());
         if (current == null || current.version() != seen.version()) {

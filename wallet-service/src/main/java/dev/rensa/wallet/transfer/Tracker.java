@@ -36,9 +36,9 @@ public final class Tracker {
     /** Held while a round is under way. */
     private final ReentrantLock rounds = new ReentrantLock();
 
-    private volatile @Nullable ChainFollower follower;
-    private @Nullable StalledTransferCheck stalledCheck;
-    private @Nullable HistorySearch history;
+    /** Absent before the first round and after a failure. Guarded by {@link #rounds}. */
+    private @Nullable Session session;
+
     private long checkedAtMillis;
     private volatile long height = -1;
     private volatile Reconciliation reconciliation = Reconciliation.NONE;
@@ -85,6 +85,9 @@ public final class Tracker {
         }
     }
 
+    /** The parts that keep state about one network. They are discarded together. */
+    private record Session(ChainFollower follower, StalledTransferCheck stalled, HistorySearch history) {}
+
     /** Work that can fail with an I/O error. */
     interface Work<T> {
         T run() throws IOException;
@@ -96,8 +99,7 @@ public final class Tracker {
         try {
             return work.run();
         } finally {
-            follower = null;
-            stalledCheck = null;
+            session = null;
             height = -1;
             rounds.unlock();
         }
@@ -124,17 +126,18 @@ public final class Tracker {
                 | RejectedExecutionException
                 | IllegalStateException e) {
             LOG.log(System.Logger.Level.WARNING, "a tracking round failed; reloading the state from the database", e);
-            follower = null;
+            session = null;
         }
     }
 
     private void track(Network network, CanonicalChain chain) {
-        ChainFollower current = followerOf(network);
+        Session parts = sessionOf(network);
+        ChainFollower current = parts.follower();
         boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
         boolean onChain = current.follow(chain, allNodesAnswer);
         height = current.height();
         if (onChain) {
-            checkTransfers(network, chain, current);
+            checkTransfers(network, chain, current, parts.stalled());
         }
         long missing = current.missingBlocks();
         reconciliation = writer.call(network.hash(), state -> {
@@ -143,19 +146,20 @@ public final class Tracker {
                     state.open().heldCount(), missing, state.recognition().lastDivergence());
         });
         if (onChain) {
-            searchHistory(network, chain, current);
+            searchHistory(parts, chain);
         }
     }
 
-    private void checkTransfers(Network network, CanonicalChain chain, ChainFollower current) {
+    private void checkTransfers(
+            Network network, CanonicalChain chain, ChainFollower current, StalledTransferCheck stalled) {
         new LostTransferCheck(store, writer, monitor).compare(chain, current);
         new TakeoverCheck(writer, monitor).compare(network, chain, current);
         long now = clock.millis();
         if (now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
             checkedAtMillis = now;
-            stalledCheckOf(network).checkAll(network, chain, current);
+            stalled.checkAll(network, chain, current);
         } else {
-            stalledCheckOf(network).checkMismatched(network, chain, current);
+            stalled.checkMismatched(network, chain, current);
         }
     }
 
@@ -169,37 +173,26 @@ public final class Tracker {
         return height;
     }
 
-    private ChainFollower followerOf(Network network) {
-        ChainFollower current = follower;
-        if (current == null || !current.network().equals(network.hash())) {
-            current = new ChainFollower(
-                    network,
-                    store,
-                    reconciliationStore,
-                    received,
-                    writer,
-                    network.confirmations(settings.confirmations()),
-                    monitor);
+    private Session sessionOf(Network network) {
+        if (session == null || !session.follower().network().equals(network.hash())) {
+            int confirmations = network.confirmations(settings.confirmations());
+            ChainFollower follower =
+                    new ChainFollower(network, store, reconciliationStore, received, writer, confirmations, monitor);
             // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
-            follower = current;
-            stalledCheck = null;
-            history = null;
+            session = new Session(
+                    follower,
+                    new StalledTransferCheck(writer, outbox, confirmations, monitor),
+                    new HistorySearch(network, store, received, writer, confirmations, monitor));
         }
-        return current;
+        return session;
     }
 
     /** Runs last and handles its own failures, so that an unreadable old block stops no payment. */
-    private void searchHistory(Network network, CanonicalChain chain, ChainFollower current) {
-        HistorySearch older = history;
-        if (older == null) {
-            older = new HistorySearch(
-                    network, store, received, writer, network.confirmations(settings.confirmations()), monitor);
-            history = older;
-        }
+    private void searchHistory(Session parts, CanonicalChain chain) {
         try {
-            older.resume(chain, current);
+            parts.history().resume(chain, parts.follower());
         } catch (NodeUnavailableException e) {
             LOG.log(System.Logger.Level.DEBUG, "the search in older blocks waits for a node: {0}", e.getMessage());
         } catch (UnknownHistoryException e) {
@@ -207,15 +200,5 @@ public final class Tracker {
         } catch (RuntimeException e) {
             searchFailures.log("could not search older blocks; retrying in the next round", e);
         }
-    }
-
-    private StalledTransferCheck stalledCheckOf(Network network) {
-        StalledTransferCheck current = stalledCheck;
-        if (current == null) {
-            current =
-                    new StalledTransferCheck(writer, outbox, network.confirmations(settings.confirmations()), monitor);
-            stalledCheck = current;
-        }
-        return current;
     }
 }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -172,18 +171,7 @@ public final class TransferWriter implements AutoCloseable {
     <T> T exclusively(Tracker.Work<T> work) throws IOException {
         CompletableFuture<T> answer = new CompletableFuture<>();
         put(new WriterCommand.Exclusive<>(work, answer));
-        try {
-            return answer.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new WriterTimeoutException("interrupted while waiting for the transfer writer", e);
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case IOException failed -> throw failed;
-                case RuntimeException failed -> throw failed;
-                case null, default -> throw new IllegalStateException("the wallet could not process this request", e);
-            }
-        }
+        return WriterReplies.awaitWithoutTimeout(answer);
     }
 
     /** The name under which this process holds its accounts; null while it holds none. For the writer thread. */
@@ -221,10 +209,8 @@ public final class TransferWriter implements AutoCloseable {
     private void end() {
         leave();
         ended = true;
-        WriterCommand left = queue.poll();
-        while (left != null) {
+        for (WriterCommand left = queue.poll(); left != null; left = queue.poll()) {
             left.fail(new RejectedExecutionException("the wallet is stopping"));
-            left = queue.poll();
         }
     }
 
@@ -279,27 +265,30 @@ public final class TransferWriter implements AutoCloseable {
                                     .request()
                                     .network()
                                     .equals(accept.request().network())) {
-                        guarded(run, () -> acceptAll(run));
-                        run.clear();
+                        flush(run);
                     }
                     run.add(accept);
                 }
                 case WriterCommand.Task<?> task -> {
-                    guarded(run, () -> acceptAll(run));
-                    run.clear();
+                    flush(run);
                     guarded(List.of(task), () -> task.run(stateOf(task.network())));
                 }
                 case WriterCommand.Exclusive<?> exclusive -> {
-                    guarded(run, () -> acceptAll(run));
-                    run.clear();
+                    flush(run);
                     state = null;
                     exclusive.run();
                 }
             }
         }
-        guarded(run, () -> acceptAll(run));
+        flush(run);
         WriterState current = state;
         openCount = current == null ? 0 : current.open().count();
+    }
+
+    /** Accepts the collected requests in one commit. */
+    private void flush(List<WriterCommand.Accept> run) {
+        guarded(run, () -> acceptAll(run));
+        run.clear();
     }
 
     private void guarded(List<? extends WriterCommand> commands, Runnable work) {

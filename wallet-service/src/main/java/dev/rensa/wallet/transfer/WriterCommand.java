@@ -10,17 +10,16 @@ import java.util.function.Function;
 /** A command in the writer's queue. */
 sealed interface WriterCommand {
 
+    CompletableFuture<?> answer();
+
     /** Reports that the command failed or that its outcome is unknown. */
-    void fail(RuntimeException failure);
+    default void fail(RuntimeException failure) {
+        answer().completeExceptionally(failure);
+    }
 
     /** A request; many of them share a commit. */
     record Accept(TransferRequest request, AccountView view, CompletableFuture<Acceptance> answer)
-            implements WriterCommand {
-        @Override
-        public void fail(RuntimeException failure) {
-            answer.completeExceptionally(failure);
-        }
-    }
+            implements WriterCommand {}
 
     /** Work that replaces the stored data. */
     record Exclusive<T>(Tracker.Work<T> work, CompletableFuture<T> answer) implements WriterCommand {
@@ -30,11 +29,6 @@ sealed interface WriterCommand {
             } catch (IOException | RuntimeException | Error e) {
                 answer.completeExceptionally(e);
             }
-        }
-
-        @Override
-        public void fail(RuntimeException failure) {
-            answer.completeExceptionally(failure);
         }
     }
 
@@ -48,11 +42,6 @@ sealed interface WriterCommand {
                 // Both are thrown before anything is changed.
                 answer.completeExceptionally(e);
             }
-        }
-
-        @Override
-        public void fail(RuntimeException failure) {
-            answer.completeExceptionally(failure);
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.transfer;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,22 @@ public final class WriterReplies {
                 throw cause;
             }
             throw new IllegalStateException("the wallet could not process this request", e.getCause());
+        }
+    }
+
+    /** Waits until the outcome is known, and throws what the work has thrown. */
+    static <T> T awaitWithoutTimeout(CompletableFuture<T> answer) throws IOException {
+        try {
+            return answer.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new WriterTimeoutException("interrupted while waiting for the transfer writer", e);
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case IOException failed -> throw failed;
+                case RuntimeException failed -> throw failed;
+                case null, default -> throw new IllegalStateException("the wallet could not process this request", e);
+            }
         }
     }
 }

@@ -46,14 +46,14 @@ public final class Dispatcher {
     private final Retries retries;
     private final Function<Notice, byte[]> bodies;
     private final Clock clock;
-    private final Semaphore turns = new Semaphore(MAX_AT_ONCE);
+    private final Semaphore permits = new Semaphore(MAX_AT_ONCE);
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
-    private final Map<String, Rest> rests = new ConcurrentHashMap<>();
-    private final LongAdder taken = new LongAdder();
+    private final Map<String, Backoff> backoffs = new ConcurrentHashMap<>();
+    private final LongAdder deliveredCount = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final LongAdder dead = new LongAdder();
 
-    private record Rest(int failures, long untilMillis) {}
+    private record Backoff(int failures, long untilMillis) {}
 
     /**
      * Creates a dispatcher; {@link #round()} drives it.
@@ -103,7 +103,7 @@ public final class Dispatcher {
 
     /** Successful requests since the start. */
     public long deliveredCount() {
-        return taken.sum();
+        return deliveredCount.sum();
     }
 
     /** Failed requests since the start. */
@@ -111,7 +111,7 @@ public final class Dispatcher {
         return failed.sum();
     }
 
-    /** Deliveries that were given up since the start. */
+    /** Deliveries that failed permanently since the start. */
     public long deadCount() {
         return dead.sum();
     }
@@ -133,12 +133,12 @@ public final class Dispatcher {
     }
 
     private boolean isBackingOff(Webhook webhook) {
-        Rest rest = rests.get(webhook.id());
-        return rest != null && clock.millis() < rest.untilMillis();
+        Backoff backoff = backoffs.get(webhook.id());
+        return backoff != null && clock.millis() < backoff.untilMillis();
     }
 
     private void start(Webhook webhook) {
-        if (!turns.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             busy.remove(webhook.id());
             return;
         }
@@ -155,11 +155,11 @@ public final class Dispatcher {
                         System.Logger.Level.WARNING,
                         "could not process webhook " + webhook.id() + "; retrying later",
                         e);
-                rest(webhook, MAX_FAILURES);
+                backoff(webhook, MAX_FAILURES);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                turns.release();
+                permits.release();
                 busy.remove(webhook.id());
             }
         });
@@ -174,31 +174,31 @@ public final class Dispatcher {
         if (claimed.isEmpty()) {
             return false;
         }
-        List<Delivery> gone = new ArrayList<>();
+        List<Delivery> delivered = new ArrayList<>();
         List<Delivery> others = new ArrayList<>();
         Optional<Webhook.Attempt> last = Optional.empty();
         int failures = failuresOf(webhook);
         for (Delivery delivery : claimed) {
             long now = clock.millis();
             if (now - began > BATCH_MILLIS || (failures >= MAX_FAILURES && last.isPresent())) {
-                others.add(at(delivery, now));
+                others.add(postponed(delivery, now));
                 continue;
             }
             String result = send(webhook, secret, delivery);
-            boolean isTaken = result.equals(Webhook.Attempt.TAKEN);
-            failures = isTaken ? 0 : failures + 1;
+            boolean isDelivered = result.equals(Webhook.Attempt.TAKEN);
+            failures = isDelivered ? 0 : failures + 1;
             last = Optional.of(new Webhook.Attempt(delivery.sequence(), clock.millis(), result));
-            if (isTaken) {
-                taken.increment();
-                gone.add(delivery);
+            if (isDelivered) {
+                deliveredCount.increment();
+                delivered.add(delivery);
             } else {
                 failed.increment();
-                others.add(tried(delivery, result));
+                others.add(afterFailure(delivery, result));
             }
         }
-        store.settle(webhook.id(), leased, gone, others, last);
-        rest(webhook, failures);
-        return gone.size() == BATCH;
+        store.settle(webhook.id(), leased, delivered, others, last);
+        backoff(webhook, failures);
+        return delivered.size() == BATCH;
     }
 
     private String send(Webhook webhook, WebhookSecret secret, Delivery delivery) throws InterruptedException {
@@ -212,7 +212,7 @@ public final class Dispatcher {
                 : sender.send(webhook, secret, notice.get().name(), bodies.apply(notice.get()));
     }
 
-    private Delivery tried(Delivery delivery, String result) {
+    private Delivery afterFailure(Delivery delivery, String result) {
         long now = clock.millis();
         int attempts = delivery.attempts() + 1;
         OptionalLong next = retries.next(attempts, now);
@@ -236,7 +236,7 @@ public final class Dispatcher {
                 result);
     }
 
-    private static Delivery at(Delivery delivery, long now) {
+    private static Delivery postponed(Delivery delivery, long now) {
         return new Delivery(
                 delivery.webhook(),
                 delivery.sequence(),
@@ -248,16 +248,16 @@ public final class Dispatcher {
     }
 
     private int failuresOf(Webhook webhook) {
-        Rest rest = rests.get(webhook.id());
-        return rest == null ? 0 : rest.failures();
+        Backoff backoff = backoffs.get(webhook.id());
+        return backoff == null ? 0 : backoff.failures();
     }
 
-    private void rest(Webhook webhook, int failures) {
+    private void backoff(Webhook webhook, int failures) {
         if (failures == 0) {
-            rests.remove(webhook.id());
+            backoffs.remove(webhook.id());
         } else {
-            long rest = failures < MAX_FAILURES ? 0 : Retries.rest(failures - MAX_FAILURES);
-            rests.put(webhook.id(), new Rest(failures, clock.millis() + rest));
+            long backoff = failures < MAX_FAILURES ? 0 : Retries.backoff(failures - MAX_FAILURES);
+            backoffs.put(webhook.id(), new Backoff(failures, clock.millis() + backoff));
         }
     }
 

@@ -32,7 +32,7 @@ public record Retries(List<Duration> waits) {
     }
 
     /** Returns the pause after a number of consecutive failures. */
-    static long rest(int failures) {
+    static long backoff(int failures) {
         return Math.min(MAX_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(failures, MAX_DOUBLINGS));
     }
 }

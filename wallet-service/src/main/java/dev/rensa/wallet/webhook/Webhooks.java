@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Makes, lists and removes webhooks. Thread-safe. */
+/** Creates, lists and removes webhooks. Thread-safe. */
 @Singleton
 public final class Webhooks {
 

@@ -34,6 +34,7 @@ class ApprovalNameTest {
                 1,
                 null,
                 null,
-                null);
+                null,
+                false);
     }
 }

@@ -369,7 +369,8 @@ class BackupStoryTest {
                                 1,
                                 null,
                                 null,
-                                null),
+                                null,
+                                false),
                         0);
         new JdbcApiKeyStore(database)
                 .add(new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null));

@@ -111,6 +111,18 @@ class JdbcApprovalStoreTest {
 
     private static Approval approval(String id, String network, @Nullable String key, long at) {
         return new Approval(
-                id, network, "till", "{}", key, "00".repeat(32), Approval.WAITING, "key:a", at, null, null, null);
+                id,
+                network,
+                "till",
+                "{}",
+                key,
+                "00".repeat(32),
+                Approval.WAITING,
+                "key:a",
+                at,
+                null,
+                null,
+                null,
+                false);
     }
 }

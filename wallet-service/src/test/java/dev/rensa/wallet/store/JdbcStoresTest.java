@@ -187,7 +187,8 @@ class JdbcStoresTest {
     }
 
     private static Approval approval(String id, String key) {
-        return new Approval(id, NETWORK, "till", "{}", key, "hash", Approval.WAITING, "key:c", 1, null, null, null);
+        return new Approval(
+                id, NETWORK, "till", "{}", key, "hash", Approval.WAITING, "key:c", 1, null, null, null, false);
     }
 
     private static <T> List<T> atOnce(Callable<T> one, Callable<T> other) throws Exception {

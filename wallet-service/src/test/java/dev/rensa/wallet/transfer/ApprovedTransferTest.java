@@ -53,7 +53,8 @@ class ApprovedTransferTest {
                         1,
                         null,
                         null,
-                        null),
+                        null,
+                        false),
                 0);
     }
 

@@ -75,7 +75,8 @@ class OlderDatabaseTest {
                         1,
                         null,
                         null,
-                        null),
+                        null,
+                        false),
                 0);
         TestDatabase snapshot = snapshot();
         Transfer paid = approve().join().transfer();

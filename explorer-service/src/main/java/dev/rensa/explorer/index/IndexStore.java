@@ -11,7 +11,7 @@ import java.util.Optional;
  * Where the index writes. Each change is one transaction: after a kill either all of it is there or nothing. Written by
  * one thread. All methods throw {@link DatabaseException} when the database fails.
  */
-public interface ChainStore {
+public interface IndexStore {
 
     /** Empty before the first network. */
     Optional<IndexCursor> cursor();

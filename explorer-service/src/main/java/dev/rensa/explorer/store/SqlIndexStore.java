@@ -1,9 +1,9 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.explorer.index.ChainQueries;
-import dev.rensa.explorer.index.ChainStore;
 import dev.rensa.explorer.index.ConnectedBlock;
 import dev.rensa.explorer.index.IndexCursor;
+import dev.rensa.explorer.index.IndexStore;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /** Writes the index in SQL that SQLite and PostgreSQL both support. One thread writes. */
 @Singleton
-public final class SqlChainStore implements ChainStore {
+public final class SqlIndexStore implements IndexStore {
 
     /** A genesis may have a million accounts. As one batch they would need hundreds of megabytes. */
     private static final int ALLOCATIONS_PER_BATCH = 10_000;
@@ -39,7 +39,7 @@ public final class SqlChainStore implements ChainStore {
     private final WriterLease lease;
 
     /** A store that writes while it holds the lease. */
-    public SqlChainStore(Database database, ChainQueries queries, WriterLease lease) {
+    public SqlIndexStore(Database database, ChainQueries queries, WriterLease lease) {
         this.database = database;
         this.queries = queries;
         this.lease = lease;
