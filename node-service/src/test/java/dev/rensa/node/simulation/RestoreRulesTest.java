@@ -63,14 +63,17 @@ class RestoreRulesTest {
     @Test
     void shouldStopWithLostBlocksWhenItSeesTheNewHistory() {
         survivor.announce(survivor.block());
+        long slot = survivor.node.slot();
+        Block proposal = survivor.propose(survivor.block());
 
         show(newBlocks(1));
 
         assertThat(standing().isAbandoned()).isTrue();
         assertThat(standing().problem().orElseThrow()).contains("restored from a backup", "delete its chain");
-        long slot = survivor.node.slot();
-        Block proposal = survivor.propose(survivor.block());
-        assertThat(survivor.hasVoted(slot, VoteKind.NOTARIZE, proposal.hash())).isFalse();
+        survivor.decide(slot, VoteKind.NOTARIZE, proposal.hash());
+        assertThat(survivor.hasVoted(slot, VoteKind.FINALIZE, proposal.hash())).isFalse();
+        survivor.announce(proposal);
+        assertThat(survivor.node.height()).isEqualTo(2);
     }
 
     @Test
