@@ -188,7 +188,7 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         Genesis genesis = GenesisChoice.of(config);
         refuseQuorum(genesis);
-        try (RocksStorage storage = RocksStorage.open(ChainStore.directory(config), false)) {
+        try (RocksStorage storage = RocksStorage.open(OpenedChain.directory(config), false)) {
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth());
             new ChainImport(chain, storage::persist, InstantSource.system(), progress).run(file);
         }
@@ -225,12 +225,12 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
         new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
-                .restore(ChainStore.directory(config));
+                .restore(OpenedChain.directory(config));
         return DONE;
     }
 
     private static Path existingStore(NodeConfig config) {
-        Path directory = ChainStore.directory(config);
+        Path directory = OpenedChain.directory(config);
         if (!RocksStorage.exists(directory)) {
             throw new CannotStartException(
                     "There is no node data in " + config.dataDir().toAbsolutePath()

@@ -29,7 +29,7 @@ final class NodeLogic implements AutoCloseable {
 
     NodeLogic(
             NodeConfig config,
-            ChainStore store,
+            OpenedChain store,
             WriterThread writer,
             QuorumNode.Self self,
             AddressBook book,

@@ -27,7 +27,7 @@ final class RunningNode {
 
     final NodeFacts facts;
     final WriterThread writer = new WriterThread(RunningNode::endProcess);
-    final ChainStore store;
+    final OpenedChain store;
     final NodeLogic logic;
     final PeerNetwork peers;
     final MinerThread miner;
@@ -54,7 +54,7 @@ final class RunningNode {
                 config.name().orElse("node-" + identity.nodeKey().toString().substring(0, 8)),
                 version,
                 clock.millis());
-        this.store = new ChainStore(config, genesis, writer);
+        this.store = new OpenedChain(config, genesis, writer);
         Chain chain = store.chain;
         NodeEvents events = new NodeEvents(chain, stream, counters, clock);
         AddressBook book = AddressBook.open(config.dataDir(), clock);

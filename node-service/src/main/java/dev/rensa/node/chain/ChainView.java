@@ -45,8 +45,8 @@ public interface ChainView extends StateReader {
     Optional<TransactionPosition> position(TransactionId id);
 
     /**
-     * The state at the head, for the writer thread only. It may cache what it reads, because a block that is being built
-     * needs the same entries again.
+     * The state at the head, for the writer thread only. It may cache what it reads, because a block that is being
+     * built needs the same entries again.
      */
     default StateReader stateForWriter() {
         return this;

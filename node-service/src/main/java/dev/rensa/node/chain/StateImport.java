@@ -170,8 +170,8 @@ public final class StateImport {
     }
 
     /**
-     * Replaces the entries in a key range with the given entries of that range. The cost does not depend on how many are
-     * replaced.
+     * Replaces the entries in a key range with the given entries of that range. The cost does not depend on how many
+     * are replaced.
      */
     private void stageRange(List<StateEntry> entries, byte[] from, byte @Nullable [] until, StorageBatch batch) {
         Set<ByteBuffer> kept = new HashSet<>();

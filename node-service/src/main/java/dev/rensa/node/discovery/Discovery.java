@@ -119,8 +119,8 @@ public final class Discovery {
     }
 
     /**
-     * Asks every source and dials what is due. It waits {@link #SOURCE_TIMEOUT_MILLIS} for a source and no longer: a dead name
-     * server, or a wide range that is probed, must not delay the addresses from other sources. A run that can
+     * Asks every source and dials what is due. It waits {@link #SOURCE_TIMEOUT_MILLIS} for a source and no longer: a
+     * dead name server, or a wide range that is probed, must not delay the addresses from other sources. A run that can
      * begin all its dials at once admits the next one, because the address of a deleted pod takes seconds to fail.
      *
      * @return completes when the run is over, never with a failure; at once while {@link #isRunning()}

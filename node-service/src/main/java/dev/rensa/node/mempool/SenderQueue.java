@@ -92,8 +92,8 @@ final class SenderQueue {
     }
 
     /**
-     * The debits of all pending transactions, except the one with this nonce. A replacement may use only what they leave.
-     * It therefore never displaces later transactions, and the check stays cheap for a long queue.
+     * The debits of all pending transactions, except the one with this nonce. A replacement may use only what they
+     * leave. It therefore never displaces later transactions, and the check stays cheap for a long queue.
      */
     Reservation reservedExcept(long nonce) {
         PooledTransaction present = nonce < pendingEnd ? entries.get(nonce) : null;

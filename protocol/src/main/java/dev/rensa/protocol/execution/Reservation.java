@@ -7,8 +7,8 @@ import dev.rensa.protocol.transaction.Transaction;
 
 /**
  * The debits of one sender's transactions that are not in a block yet. Their credits do not count, so any of these
- * transactions can leave without uncovering another one. The sum must stay below 2⁶³ mon, which a balance that covers it
- * ensures.
+ * transactions can leave without uncovering another one. The sum must stay below 2⁶³ mon, which a balance that covers
+ * it ensures.
  */
 public record Reservation(Amount debits) {
 

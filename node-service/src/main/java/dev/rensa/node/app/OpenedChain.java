@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The chain of a running node, with its storage and the thread that computes its state roots. */
-final class ChainStore implements AutoCloseable {
+final class OpenedChain implements AutoCloseable {
 
     final RocksStorage storage;
     final Chain chain;
@@ -26,7 +26,7 @@ final class ChainStore implements AutoCloseable {
      *
      * @throws CannotStartException with a message for the operator
      */
-    ChainStore(NodeConfig config, Genesis genesis, WriterThread writer) {
+    OpenedChain(NodeConfig config, Genesis genesis, WriterThread writer) {
         this.stateWork = new BackgroundThread("rensa-state", writer);
         try {
             this.storage = RocksStorage.open(directory(config));
