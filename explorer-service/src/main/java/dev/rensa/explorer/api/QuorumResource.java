@@ -23,10 +23,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 public class QuorumResource {
 
     private final ValidatorsReader validators;
-    private final FinalityReader finality;
+    private final BlockFinalityReader finality;
     private final ChainReader chain;
 
-    QuorumResource(ValidatorsReader validators, FinalityReader finality, ChainReader chain) {
+    QuorumResource(ValidatorsReader validators, BlockFinalityReader finality, ChainReader chain) {
         this.validators = validators;
         this.finality = finality;
         this.chain = chain;

@@ -3,7 +3,7 @@ package dev.rensa.explorer.web;
 import dev.rensa.explorer.api.AccountReader;
 import dev.rensa.explorer.api.BlockInfo;
 import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.FinalityReader;
+import dev.rensa.explorer.api.BlockFinalityReader;
 import dev.rensa.explorer.api.Inputs;
 import dev.rensa.explorer.api.Search;
 import dev.rensa.explorer.api.SearchInfo;
@@ -41,7 +41,7 @@ public class ChainPages {
     private final AccountReader accounts;
     private final TraceReader traces;
     private final Search search;
-    private final FinalityReader finality;
+    private final BlockFinalityReader finality;
     private final Pictures pictures;
 
     ChainPages(
@@ -50,7 +50,7 @@ public class ChainPages {
             AccountReader accounts,
             TraceReader traces,
             Search search,
-            FinalityReader finality,
+            BlockFinalityReader finality,
             Pictures pictures) {
         this.desk = desk;
         this.chain = chain;

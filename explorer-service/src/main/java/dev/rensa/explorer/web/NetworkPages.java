@@ -2,7 +2,7 @@ package dev.rensa.explorer.web;
 
 import dev.rensa.explorer.api.AgreementInfo;
 import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.FinalityReader;
+import dev.rensa.explorer.api.BlockFinalityReader;
 import dev.rensa.explorer.api.Inputs;
 import dev.rensa.explorer.api.NetworkReader;
 import dev.rensa.explorer.api.ReorganisationReader;
@@ -46,7 +46,7 @@ public class NetworkPages {
     private final Statistics statistics;
     private final Series series;
     private final ReorganisationReader reorganisations;
-    private final FinalityReader finality;
+    private final BlockFinalityReader finality;
     private final Pictures pictures;
     private final SampleTraffic traffic;
 
@@ -57,7 +57,7 @@ public class NetworkPages {
             Statistics statistics,
             Series series,
             ReorganisationReader reorganisations,
-            FinalityReader finality,
+            BlockFinalityReader finality,
             Pictures pictures,
             SampleTraffic traffic) {
         this.desk = desk;

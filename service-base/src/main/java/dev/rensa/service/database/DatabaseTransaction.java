@@ -3,6 +3,7 @@ package dev.rensa.service.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
+import org.jboss.logging.Logger;
 
 /**
  * Runs work atomically on a pooled connection. The pool switches auto-commit on again when a connection comes back, and
@@ -10,7 +11,7 @@ import javax.sql.DataSource;
  */
 public final class DatabaseTransaction {
 
-    private static final System.Logger LOG = System.getLogger(DatabaseTransaction.class.getName());
+    private static final Logger LOG = Logger.getLogger(DatabaseTransaction.class);
 
     private DatabaseTransaction() {}
 
@@ -92,10 +93,7 @@ public final class DatabaseTransaction {
             return true;
         } catch (Throwable e) {
             cause.addSuppressed(e);
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "A database connection was not returned to the pool: its transaction could not be ended",
-                    cause);
+            LOG.error("A database connection was not returned to the pool: its transaction could not be ended", cause);
             return false;
         }
     }

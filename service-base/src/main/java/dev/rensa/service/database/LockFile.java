@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reserves an SQLite database for one process. Keep a reference to it, or garbage collection releases the lock. */
 public final class LockFile implements Closeable {
 
-    private static final System.Logger LOG = System.getLogger(LockFile.class.getName());
+    private static final Logger LOG = Logger.getLogger(LockFile.class);
 
     /** Longer than a service needs to stop. Kubernetes starts the successor of a deleted pod while that pod stops. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -37,11 +38,7 @@ public final class LockFile implements Closeable {
         if (lockIfFree()) {
             return true;
         }
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "Another process has locked {0}. Waiting up to {1} s for it to stop",
-                file,
-                timeout.toSeconds());
+        LOG.warnf("Another process has locked %s. Waiting up to %s s for it to stop", file, timeout.toSeconds());
         long began = System.nanoTime();
         while (System.nanoTime() - began < timeout.toNanos()
                 && !Thread.currentThread().isInterrupted()) {
@@ -63,7 +60,7 @@ public final class LockFile implements Closeable {
             }
             held = taken;
         } catch (OverlappingFileLockException e) {
-            LOG.log(System.Logger.Level.DEBUG, "this process has already locked {0}", file);
+            LOG.debugf("this process has already locked %s", file);
         }
         return true;
     }

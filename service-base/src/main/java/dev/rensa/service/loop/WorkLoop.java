@@ -1,6 +1,7 @@
 package dev.rensa.service.loop;
 
 import java.time.Duration;
+import org.jboss.logging.Logger;
 
 /**
  * A thread that repeats one step until it is closed. A step that fails is logged, and the next one follows after a
@@ -15,7 +16,7 @@ public final class WorkLoop implements AutoCloseable {
         void run() throws InterruptedException;
     }
 
-    private static final System.Logger LOG = System.getLogger(WorkLoop.class.getName());
+    private static final Logger LOG = Logger.getLogger(WorkLoop.class);
 
     private final Step step;
     private final Duration pause;
@@ -86,7 +87,7 @@ public final class WorkLoop implements AutoCloseable {
                 // close() interrupts; the loop's condition decides.
             } catch (RuntimeException | Error e) {
                 if (!closed) {
-                    LOG.log(System.Logger.Level.ERROR, thread.getName() + " failed; retrying", e);
+                    LOG.error(thread.getName() + " failed; retrying", e);
                     pauseAfterFailure();
                 }
             }

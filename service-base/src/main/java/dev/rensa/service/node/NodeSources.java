@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Where a service looks for nodes: a static list, and names of which every A and AAAA record is a node. Names are
@@ -38,7 +39,7 @@ public final class NodeSources {
         FAILED
     }
 
-    private static final System.Logger LOG = System.getLogger(NodeSources.class.getName());
+    private static final Logger LOG = Logger.getLogger(NodeSources.class);
 
     private final List<URI> fixed;
     private final List<HostPort> names;
@@ -113,12 +114,12 @@ public final class NodeSources {
                     .toList();
             lastGood.put(name, addresses);
             if (troubles.remove(key) != null) {
-                LOG.log(System.Logger.Level.INFO, "The name {0} resolves again", name.host());
+                LOG.infof("The name %s resolves again", name.host());
             }
         } catch (UnknownHostException e) {
             String trouble = "the name " + name.host() + " does not resolve; it is looked up again every few seconds";
             if (troubles.put(key, trouble) == null) {
-                LOG.log(System.Logger.Level.WARNING, "No nodes from DNS: {0}", trouble);
+                LOG.warnf("No nodes from DNS: %s", trouble);
             }
         }
         return lastGood.getOrDefault(name, List.of());

@@ -19,12 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.logging.Logger;
 
 /** Creates the components for access control. */
 @Singleton
 class AccessWiring {
 
-    private static final System.Logger LOG = System.getLogger(AccessWiring.class.getName());
+    private static final Logger LOG = Logger.getLogger(AccessWiring.class);
 
     private final WalletConfig.Access config;
     private final boolean tokens;
@@ -68,9 +69,7 @@ class AccessWiring {
 
     void warnIfOpen(@Observes StartupEvent event, KeyRing ring) {
         if (ring.isOpen()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "no API key is configured: only local requests are accepted, and any local process can "
+            LOG.warn("no API key is configured: only local requests are accepted, and any local process can "
                             + "spend. Create a key with POST /keys or set rensa.wallet.access.admin-key");
         }
     }

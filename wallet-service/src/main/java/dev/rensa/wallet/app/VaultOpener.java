@@ -12,12 +12,13 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
+import org.jboss.logging.Logger;
 
 /** Finds the master secret in the settings or the data directory, and opens the vault with it. */
 final class VaultOpener {
 
     private static final String GENERATED_SECRET = "master.secret";
-    private static final System.Logger LOG = System.getLogger(VaultOpener.class.getName());
+    private static final Logger LOG = Logger.getLogger(VaultOpener.class);
 
     private final Path directory;
 
@@ -44,9 +45,7 @@ final class VaultOpener {
             MasterSecret former =
                     expanded.map(MasterSecret::ofPassphrase).orElseGet(() -> MasterSecret.ofFile(generated));
             Vault vault = Vault.open(store, Optional.of(former), random, clock);
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the vault is not sealed with rensa.wallet.passphrase as it is written, because an earlier version "
+            LOG.warn("the vault is not sealed with rensa.wallet.passphrase as it is written, because an earlier version "
                             + "changed its dollar signs. Keep the setting until you have sent the passphrase to "
                             + "POST /vault/passphrase");
             return vault;
@@ -75,9 +74,7 @@ final class VaultOpener {
         }
         if (vault.filter(known -> known.source().equals(MasterSecret.Passphrase.SOURCE))
                 .isPresent()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the wallet starts locked: transfers wait until an administrator sends the passphrase "
+            LOG.warn("the wallet starts locked: transfers wait until an administrator sends the passphrase "
                             + "to POST /vault/unlock");
             return Optional.empty();
         }
@@ -88,12 +85,9 @@ final class VaultOpener {
         }
         if (!Files.exists(generated)) {
             MasterSecret.generate(generated, random);
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "no master secret is configured: generated one in {0}, readable only by its owner. Back"
+            LOG.warnf("no master secret is configured: generated one in %s, readable only by its owner. Back"
                             + " it up separately from the database: the wallets cannot be decrypted without it. For "
-                            + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase",
-                    generated);
+                            + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase", generated);
         }
         return Optional.of(MasterSecret.ofFile(generated));
     }

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public final class Nodes {
     /** How long an address stays in use after no source lists it, because a request may be in flight. */
     static final Duration KEEP_UNLISTED = Duration.ofMinutes(1);
 
-    private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
+    private static final Logger LOG = Logger.getLogger(Nodes.class);
 
     private final Supplier<List<Node>> source;
     private final NodeRanking ranking;
@@ -203,7 +204,7 @@ public final class Nodes {
 
     /** Excludes the node until a refresh finds it healthy. */
     private void markFailed(Node node, NodeUnavailableException failure) {
-        LOG.log(System.Logger.Level.DEBUG, "node {0} failed a request: {1}", node.url(), failure.getMessage());
+        LOG.debugf("node %s failed a request: %s", node.url(), failure.getMessage());
         health.computeIfPresent(
                 node.url(), (url, before) -> before.left(NodeState.UNREACHABLE, "it failed the last request"));
     }
@@ -221,12 +222,7 @@ public final class Nodes {
     private void record(NodeHealth judged) {
         NodeHealth before = health.put(judged.url(), judged);
         if (before == null || before.state() != judged.state()) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "node {0} is {1}{2}",
-                    judged.url(),
-                    judged.state().code(),
-                    judged.usable() ? "" : ": " + judged.reason());
+            LOG.infof("node %s is %s%s", judged.url(), judged.state().code(), judged.usable() ? "" : ": " + judged.reason());
         }
     }
 
@@ -255,11 +251,7 @@ public final class Nodes {
             Optional<Network> found = describeNetwork(candidate);
             if (found.isPresent()) {
                 network = found.get();
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "the network is {0}, {1}",
-                        found.get().name(),
-                        found.get().hash());
+                LOG.infof("the network is %s, %s", found.get().name(), found.get().hash());
                 return;
             }
         }

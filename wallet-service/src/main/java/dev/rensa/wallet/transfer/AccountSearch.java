@@ -16,6 +16,7 @@ import dev.rensa.wallet.received.ReceivedStore;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /**
  * Adds the accounts of imported words that the chain knows, and all before them. It asks for every account that a wallet
@@ -25,7 +26,7 @@ import java.util.Optional;
 @Singleton
 public final class AccountSearch {
 
-    private static final System.Logger LOG = System.getLogger(AccountSearch.class.getName());
+    private static final Logger LOG = Logger.getLogger(AccountSearch.class);
 
     private final Wallets wallets;
     private final ReceivedStore store;
@@ -66,7 +67,7 @@ public final class AccountSearch {
             }
         }
         if (count > 1) {
-            LOG.log(System.Logger.Level.INFO, "the words of wallet {0} have {1} accounts", wallet, count);
+            LOG.infof("the words of wallet %s have %s accounts", wallet, count);
             store.requestSearch(network.hash());
         }
         store.endAccountSearch(wallet);

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /** Applies connected and abandoned blocks to transfers. Runs on the writer thread. */
 final class BlockApplier {
 
-    private static final System.Logger LOG = System.getLogger(BlockApplier.class.getName());
+    private static final Logger LOG = Logger.getLogger(BlockApplier.class);
 
     private BlockApplier() {}
 
@@ -139,12 +140,7 @@ final class BlockApplier {
         if (!state.leases().holds(ended.sender())) {
             return;
         }
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "transfer {0} was marked as {1}, but it was mined at height {2}",
-                ended.id(),
-                ended.state().code(),
-                block.height());
+        LOG.warnf("transfer %s was marked as %s, but it was mined at height %s", ended.id(), ended.state().code(), block.height());
         endRival(state.journal(), ended, transaction.nonce());
         state.journal()
                 .step(

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /**
  * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
@@ -29,7 +30,7 @@ final class ChainFollower {
     /** The first mined block is always kept. Its hash distinguishes a reset chain from a lagging one. */
     static final long FIRST_MINED = 1;
 
-    private static final System.Logger LOG = System.getLogger(ChainFollower.class.getName());
+    private static final Logger LOG = Logger.getLogger(ChainFollower.class);
 
     private final BlockHash network;
 
@@ -263,12 +264,7 @@ final class ChainFollower {
         if (last <= fork || hash.isEmpty()) {
             return false;
         }
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "skipping blocks {0} to {1}; payments in them are not known yet: {2}",
-                fork + 1,
-                last,
-                why.getMessage());
+        LOG.warnf("skipping blocks %s to %s; payments in them are not known yet: %s", fork + 1, last, why.getMessage());
         if (writer.call(network, state -> state.leases().holdsChain())) {
             requestHistorySearch();
         }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.CanonicalChain;
 import java.util.NavigableMap;
+import org.jboss.logging.Logger;
 
 /**
  * Distinguishes a chain that was reset or went back from a lagging node. Not thread-safe.
@@ -15,7 +16,7 @@ final class ChainResetDetector {
     /** Number of consecutive rounds, each at least one second, that must see only the new chain to confirm a reset. */
     private static final int ROUNDS = 30;
 
-    private static final System.Logger LOG = System.getLogger(ChainResetDetector.class.getName());
+    private static final Logger LOG = Logger.getLogger(ChainResetDetector.class);
 
     /** Consecutive rounds that saw a new chain. */
     private int rounds;
@@ -73,10 +74,7 @@ final class ChainResetDetector {
 
     /** Ends all open transfers without committing. Runs on the writer thread. */
     static void end(TransferJournal journal) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "the network {0} was reset: all known blocks are gone, and open transfers fail",
-                journal.network());
+        LOG.warnf("the network %s was reset: all known blocks are gone, and open transfers fail", journal.network());
         for (Transfer transfer : journal.open().all()) {
             journal.end(
                     transfer,

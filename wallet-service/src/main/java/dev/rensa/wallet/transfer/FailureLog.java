@@ -1,27 +1,29 @@
 package dev.rensa.wallet.transfer;
 
+import org.jboss.logging.Logger;
+
 /** Logs the first of a series of failures with its cause, and then every hundredth. Not thread-safe. */
 final class FailureLog {
 
     private static final int EVERY = 100;
 
-    private final System.Logger logger;
+    private final Logger logger;
     private long failures;
 
     FailureLog(Class<?> owner) {
-        this.logger = System.getLogger(owner.getName());
+        this.logger = Logger.getLogger(owner);
     }
 
     void log(String what, Exception cause) {
         if (isDue()) {
-            logger.log(System.Logger.Level.WARNING, what, cause);
+            logger.warn(what, cause);
         }
     }
 
     /** Logs a failure whose message is sufficient without the cause. */
     void log(String what) {
         if (isDue()) {
-            logger.log(System.Logger.Level.WARNING, what);
+            logger.warn(what);
         }
     }
 

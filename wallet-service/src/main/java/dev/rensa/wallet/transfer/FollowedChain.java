@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowedChain {
 
-    private static final System.Logger LOG = System.getLogger(FollowedChain.class.getName());
+    private static final Logger LOG = Logger.getLogger(FollowedChain.class);
 
     private final BlockHash network;
     private final TransferStore store;
@@ -186,11 +187,7 @@ final class FollowedChain {
     }
 
     private void disconnect(WriterState state, long fork) {
-        LOG.log(
-                System.Logger.Level.INFO,
-                "the chain was reorganised above height {0}; the previous tip was at {1}",
-                fork,
-                followed.lastKey());
+        LOG.infof("the chain was reorganised above height %s; the previous tip was at %s", fork, followed.lastKey());
         BlockApplier.undo(
                 state,
                 fork,
@@ -250,7 +247,7 @@ final class FollowedChain {
                             work,
                             new Income(received, confirmations, state.journal().now()),
                             findings);
-            findings.divergences().forEach(each -> LOG.log(System.Logger.Level.WARNING, each.detail()));
+            findings.divergences().forEach(each -> LOG.warn(each.detail()));
             if (!findings.unknown().isEmpty()) {
                 state.recognition().refresh();
             }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Fills nonce gaps with self-payments, so that later transfers can be mined. It also raises the fees of these fillers
@@ -36,7 +37,7 @@ final class NonceGapFiller {
     /** How soon the transactions are to be mined, as nodes name it. */
     private static final String URGENCY = "next";
 
-    private static final System.Logger LOG = System.getLogger(NonceGapFiller.class.getName());
+    private static final Logger LOG = Logger.getLogger(NonceGapFiller.class);
 
     /** Gaps seen in the last round: one that is still there in the next does not close by itself. */
     private final Map<PublicKey, Set<Long>> gapsBefore = new HashMap<>();
@@ -126,13 +127,7 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         if (least > maxFee) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "nodes require {0} mon for transfer {1}, which offers {2}; the limit is {3}",
-                    requiredFee,
-                    transfer.id(),
-                    transfer.highestFee(),
-                    maxFee);
+            LOG.debugf("nodes require %s mon for transfer %s, which offers %s; the limit is %s", requiredFee, transfer.id(), transfer.highestFee(), maxFee);
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));
@@ -146,9 +141,9 @@ final class NonceGapFiller {
                             Transition.WALLET,
                             "the fee was raised to " + fee + " because the transaction was not mined"));
         } catch (VaultLockedException e) {
-            LOG.log(System.Logger.Level.DEBUG, "transfer {0} waits until the vault is unlocked", transfer.id());
+            LOG.debugf("transfer %s waits until the vault is unlocked", transfer.id());
         } catch (VaultException e) {
-            LOG.log(System.Logger.Level.WARNING, "the fee of transfer " + transfer.id() + " could not be raised", e);
+            LOG.warn("the fee of transfer " + transfer.id() + " could not be raised", e);
         }
         return Optional.empty();
     }
@@ -169,7 +164,7 @@ final class NonceGapFiller {
         for (long gap : gaps) {
             long maxFee = maxFee(fees, view, queue.reservedMon(view.nextNonce()));
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(requiredFee(fees), maxFee)));
-            LOG.log(System.Logger.Level.WARNING, "filling nonce gap {0} of {1} with a self-payment", gap, sender);
+            LOG.warnf("filling nonce gap %s of %s with a self-payment", gap, sender);
             fillers.add(new Transition(
                     filler(state.journal(), later.orElseThrow(), gap, fee),
                     Transition.WALLET,

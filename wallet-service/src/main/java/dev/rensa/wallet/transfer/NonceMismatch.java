@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.util.List;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ final class NonceMismatch {
     /** Rounds after which waiting transfers show the reason. Reading the latest block usually takes fewer. */
     private static final int SILENT_ROUNDS = 3;
 
-    private static final System.Logger LOG = System.getLogger(NonceMismatch.class.getName());
+    private static final Logger LOG = Logger.getLogger(NonceMismatch.class);
 
     private @Nullable AccountView earlier;
     private int rounds;
@@ -50,11 +51,7 @@ final class NonceMismatch {
             journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
         }
         if (!silent.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "holding {0} transfers of {1} because the nodes and the database disagree about its transactions",
-                    silent.size(),
-                    sender);
+            LOG.warnf("holding %s transfers of %s because the nodes and the database disagree about its transactions", silent.size(), sender);
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Recognition {
 
-    private static final System.Logger LOG = System.getLogger(Recognition.class.getName());
+    private static final Logger LOG = Logger.getLogger(Recognition.class);
 
     private final TransferJournal journal;
     private final BlockHash network;
@@ -167,11 +168,7 @@ final class Recognition {
                 .holderOf(found.nonce())
                 .filter(holder -> !holder.id().equals(transfer.id()));
         if (rival.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "transfer {0} is not paid again: it was signed as transaction {1}, which the database did not know",
-                    transfer.id(),
-                    found.id());
+            LOG.warnf("transfer %s is not paid again: it was signed as transaction %s, which the database did not know", transfer.id(), found.id());
             journal.adopt(transfer, found);
         } else if (transfer.state() != TransferState.REQUESTED) {
             // It gives up its own nonce, because the rival may be waiting for that one.

@@ -14,12 +14,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps open transfers in step with the chain, round by round. Not thread-safe. */
 public final class Tracker {
 
-    private static final System.Logger LOG = System.getLogger(Tracker.class.getName());
+    private static final Logger LOG = Logger.getLogger(Tracker.class);
 
     private final Nodes nodes;
     private final TransferStore store;
@@ -88,13 +89,8 @@ public final class Tracker {
     /** The parts that keep state about one network. They are discarded together. */
     private record Session(ChainFollower follower, StalledTransferCheck stalled, HistorySearch history) {}
 
-    /** Work that can fail with an I/O error. */
-    interface Work<T> {
-        T run() throws IOException;
-    }
-
     /** Does something between two rounds; the next one starts again from the store. */
-    <T> T between(Work<T> work) throws IOException {
+    <T> T between(ExclusiveWork<T> work) throws IOException {
         rounds.lock();
         try {
             return work.run();
@@ -119,13 +115,13 @@ public final class Tracker {
         try {
             track(network.get(), chain.get());
         } catch (NodeUnavailableException e) {
-            LOG.log(System.Logger.Level.DEBUG, "a round of tracking ended early: {0}", e.getMessage());
+            LOG.debugf("a round of tracking ended early: %s", e.getMessage());
         } catch (DatabaseException
                 | LostLeaseException
                 | WriterTimeoutException
                 | RejectedExecutionException
                 | IllegalStateException e) {
-            LOG.log(System.Logger.Level.WARNING, "a tracking round failed; reloading the state from the database", e);
+            LOG.warn("a tracking round failed; reloading the state from the database", e);
             session = null;
         }
     }
@@ -194,7 +190,7 @@ public final class Tracker {
         try {
             parts.history().resume(chain, parts.follower());
         } catch (NodeUnavailableException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the search in older blocks waits for a node: {0}", e.getMessage());
+            LOG.debugf("the search in older blocks waits for a node: %s", e.getMessage());
         } catch (UnknownHistoryException e) {
             searchFailures.log("the search in older blocks waits: " + e.getMessage());
         } catch (RuntimeException e) {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ public final class TransferWriter implements AutoCloseable {
     private static final long IDLE_POLL_MILLIS = 1000;
     private static final Duration STOP = Duration.ofSeconds(10);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
-    private static final System.Logger LOG = System.getLogger(TransferWriter.class.getName());
+    private static final Logger LOG = Logger.getLogger(TransferWriter.class);
 
     /** Polling interval for requests that other replicas accepted for accounts held here. */
     private static final long FOREIGN_POLL_MILLIS = 200;
@@ -168,7 +169,7 @@ public final class TransferWriter implements AutoCloseable {
      *
      * @throws IOException as the work does
      */
-    <T> T exclusively(Tracker.Work<T> work) throws IOException {
+    <T> T exclusively(ExclusiveWork<T> work) throws IOException {
         CompletableFuture<T> answer = new CompletableFuture<>();
         put(new WriterCommand.Exclusive<>(work, answer));
         return WriterReplies.awaitWithoutTimeout(answer);
@@ -246,10 +247,7 @@ public final class TransferWriter implements AutoCloseable {
             try {
                 leaseStore.leave(left);
             } catch (DatabaseException e) {
-                LOG.log(
-                        System.Logger.Level.INFO,
-                        "could not release this replica's accounts; they become free when its lease expires",
-                        e);
+                LOG.info("could not release this replica's accounts; they become free when its lease expires", e);
             }
         }
     }
@@ -302,7 +300,7 @@ public final class TransferWriter implements AutoCloseable {
             // Memory may be ahead of the store now: read it again before the next command. An Error too must not end
             // this thread, on which every request waits.
             state = null;
-            LOG.log(System.Logger.Level.ERROR, "could not write transfers; reloading them from the database", e);
+            LOG.error("could not write transfers; reloading them from the database", e);
             RuntimeException failure = e instanceof RuntimeException already
                     ? already
                     : new IllegalStateException("the wallet could not process this request", e);

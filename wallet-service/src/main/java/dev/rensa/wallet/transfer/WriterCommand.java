@@ -22,7 +22,7 @@ sealed interface WriterCommand {
             implements WriterCommand {}
 
     /** Work that replaces the stored data. */
-    record Exclusive<T>(Tracker.Work<T> work, CompletableFuture<T> answer) implements WriterCommand {
+    record Exclusive<T>(ExclusiveWork<T> work, CompletableFuture<T> answer) implements WriterCommand {
         void run() {
             try {
                 answer.complete(work.run());

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import org.jboss.logging.Logger;
 
 /**
  * Delivers events to webhooks. A delivery is stored before it is sent and stays until the receiver accepts it. After a
@@ -37,7 +38,7 @@ public final class Dispatcher {
     /** Consecutive failures after which deliveries to a receiver are paused. */
     private static final int MAX_FAILURES = 3;
 
-    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
+    private static final Logger LOG = Logger.getLogger(Dispatcher.class);
 
     private final WebhookStore store;
     private final TransferFeed feed;
@@ -87,7 +88,7 @@ public final class Dispatcher {
                 }
             }
         } catch (DatabaseException e) {
-            LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the database is available", e);
+            LOG.debug("webhooks are paused until the database is available", e);
         }
     }
 
@@ -149,12 +150,9 @@ public final class Dispatcher {
                     more = deliver(webhook);
                 }
             } catch (VaultLockedException e) {
-                LOG.log(System.Logger.Level.DEBUG, "webhooks are paused until the vault is unlocked");
+                LOG.debug("webhooks are paused until the vault is unlocked");
             } catch (DatabaseException | VaultException e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "could not process webhook " + webhook.id() + "; retrying later",
-                        e);
+                LOG.warn("could not process webhook " + webhook.id() + "; retrying later", e);
                 backoff(webhook, MAX_FAILURES);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -218,13 +216,7 @@ public final class Dispatcher {
         OptionalLong next = retries.next(attempts, now);
         if (next.isEmpty()) {
             dead.increment();
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "giving up on webhook {0}, event {1}, after {2} attempts ({3})",
-                    delivery.webhook(),
-                    delivery.sequence(),
-                    attempts,
-                    result);
+            LOG.warnf("giving up on webhook %s, event %s, after %s attempts (%s)", delivery.webhook(), delivery.sequence(), attempts, result);
         }
         return new Delivery(
                 delivery.webhook(),

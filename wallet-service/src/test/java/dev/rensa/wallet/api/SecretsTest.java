@@ -99,7 +99,7 @@ class SecretsTest {
         root.addHandler(log);
         Map<String, String> secrets;
         try {
-            System.getLogger(Vault.class.getName()).log(System.Logger.Level.DEBUG, "a line {0}", CANARY);
+            org.jboss.logging.Logger.getLogger(Vault.class).debugf("a line %s", CANARY);
             secrets = live();
         } finally {
             root.removeHandler(log);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** How blocks became final, and receipts for their transactions, for the API and the pages. */
 @ApplicationScoped
-public class FinalityReader {
+public class BlockFinalityReader {
 
     /** Blocks whose votes are remembered: a page that is open asks again with every new block. */
     private static final int REMEMBERED = 1_000;
@@ -31,7 +31,7 @@ public class FinalityReader {
     private final HistoryStore history;
     private final Map<BlockHash, FinalityView> remembered = new LinkedHashMap<>();
 
-    FinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeTracker tree, HistoryStore history) {
+    BlockFinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeTracker tree, HistoryStore history) {
         this.nodes = nodes;
         this.names = names;
         this.chain = chain;
@@ -65,7 +65,7 @@ public class FinalityReader {
                     tree.snapshot()
                             .block(hash)
                             .or(() -> history.block(chain.cursor().network(), hash))
-                            .flatMap(FinalityReader::latencyMillis)
+                            .flatMap(BlockFinalityReader::latencyMillis)
                             .orElse(null));
         });
     }
