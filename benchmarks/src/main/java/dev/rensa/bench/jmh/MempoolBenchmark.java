@@ -1,7 +1,7 @@
 package dev.rensa.bench.jmh;
 
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.mempool.MempoolListener;

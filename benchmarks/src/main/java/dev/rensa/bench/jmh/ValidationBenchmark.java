@@ -1,8 +1,8 @@
 package dev.rensa.bench.jmh;
 
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.transaction.Transaction;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,8 +1,8 @@
 package dev.rensa.bench.propagation;
 
-import dev.rensa.node.chain.ChainChange;
+import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.core.NodeListener;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rensa.bench.propagation;
 
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.Timers;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,6 +1,6 @@
 package dev.rensa.bench.propagation;
 
-import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.chain.block.SignatureChecks;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.Arrays;
 import java.util.List;

@@ -1,20 +1,20 @@
 package dev.rensa.bench.propagation;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.NonceSearch;
-import dev.rensa.node.peer.LocalTip;
 import dev.rensa.node.peer.NodeIdentity;
-import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.PeerTransportConfig;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;

@@ -1,8 +1,8 @@
 package dev.rensa.bench.store;
 
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.HeaderTemplate;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.mining.BlockDraft;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.NonceSearch;

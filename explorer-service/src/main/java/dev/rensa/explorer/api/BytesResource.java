@@ -1,6 +1,8 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.explorer.api.query.ChainBytes;
+import dev.rensa.explorer.api.view.BlockStatusInfo;
 import dev.rensa.protocol.api.TransactionProofView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;

@@ -1,5 +1,7 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.Inputs;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.request.RequestCodes;

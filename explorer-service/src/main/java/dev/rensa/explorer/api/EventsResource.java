@@ -1,5 +1,11 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.live.LiveEvents;
+import dev.rensa.explorer.api.live.LiveNetwork;
+import dev.rensa.explorer.api.live.PropagationEvents;
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.ReorganisationInfo;
 import dev.rensa.service.http.ProblemException;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,5 +1,11 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.query.ReorganisationReader;
+import dev.rensa.explorer.api.query.Series;
+import dev.rensa.explorer.api.query.Statistics;
+import dev.rensa.explorer.api.view.ReorganisationInfo;
+import dev.rensa.explorer.api.view.SeriesInfo;
+import dev.rensa.explorer.api.view.StatsInfo;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;

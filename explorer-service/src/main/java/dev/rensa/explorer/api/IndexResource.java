@@ -1,7 +1,9 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.index.ChainIndexer;
-import dev.rensa.protocol.api.Administrative;
+import dev.rensa.protocol.api.route.Administrative;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;

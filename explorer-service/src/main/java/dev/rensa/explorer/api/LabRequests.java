@@ -3,6 +3,7 @@ package dev.rensa.explorer.api;
 import static dev.rensa.protocol.api.LinkFaultRequest.MAX_DELAY_MILLIS;
 import static dev.rensa.protocol.api.LinkFaultRequest.MAX_SECONDS;
 
+import dev.rensa.explorer.api.query.LabReader;
 import dev.rensa.explorer.lab.StoryPlan;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

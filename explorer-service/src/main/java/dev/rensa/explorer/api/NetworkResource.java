@@ -1,5 +1,13 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.Search;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.MempoolInfo;
+import dev.rensa.explorer.api.view.NodeInfo;
+import dev.rensa.explorer.api.view.SearchInfo;
+import dev.rensa.explorer.api.view.StatusInfo;
+import dev.rensa.explorer.api.view.TreeInfo;
 import dev.rensa.explorer.link.Link;
 import dev.rensa.explorer.link.LinkRegistry;
 import jakarta.validation.constraints.Max;

@@ -1,6 +1,8 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.explorer.api.query.PassportReader;
+import dev.rensa.explorer.api.view.PassportInfo;
 import dev.rensa.protocol.crypto.TransactionId;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,6 +1,11 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.ChainParameters.HexHash;
+import dev.rensa.explorer.api.query.BlockFinalityReader;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.ValidatorsReader;
+import dev.rensa.explorer.api.view.FinalityInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.GenesisDocument;

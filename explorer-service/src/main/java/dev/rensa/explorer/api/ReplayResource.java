@@ -1,8 +1,13 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.explorer.api.ArrivalsInfo.Arrival;
 import dev.rensa.explorer.api.ChainParameters.HexHash;
-import dev.rensa.explorer.api.ReplayInfo.ReplayEvent;
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.Inputs;
+import dev.rensa.explorer.api.view.ArrivalsInfo;
+import dev.rensa.explorer.api.view.ArrivalsInfo.Arrival;
+import dev.rensa.explorer.api.view.ReplayInfo;
+import dev.rensa.explorer.api.view.ReplayInfo.ReplayEvent;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.PublishedEvent;
 import dev.rensa.explorer.observe.NodeDirectory;

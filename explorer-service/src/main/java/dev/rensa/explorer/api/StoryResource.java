@@ -1,6 +1,8 @@
 package dev.rensa.explorer.api;
 
 import dev.rensa.explorer.api.LabRequests.StoryRequest;
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.LabReader;
 import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.StoryPlan;
 import dev.rensa.explorer.lab.StoryRunner;
@@ -8,7 +10,7 @@ import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservedNode;
-import dev.rensa.protocol.api.Administrative;
+import dev.rensa.protocol.api.route.Administrative;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;

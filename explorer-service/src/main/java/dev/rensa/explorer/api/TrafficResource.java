@@ -1,8 +1,9 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.explorer.traffic.SampleTraffic.TrafficInfo;
-import dev.rensa.protocol.api.Administrative;
+import dev.rensa.protocol.api.route.Administrative;
 import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

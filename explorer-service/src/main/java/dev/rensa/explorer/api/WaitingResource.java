@@ -1,5 +1,9 @@
 package dev.rensa.explorer.api;
 
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.NodeQueries;
+import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.codec.MalformedException;

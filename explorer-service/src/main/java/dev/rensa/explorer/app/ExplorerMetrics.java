@@ -1,6 +1,6 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.explorer.api.LiveEvents;
+import dev.rensa.explorer.api.live.LiveEvents;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;

@@ -2,11 +2,11 @@ package dev.rensa.explorer.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.explorer.api.AdminSettings;
-import dev.rensa.explorer.api.Labels;
-import dev.rensa.explorer.api.LiveEvents;
-import dev.rensa.explorer.api.LiveNetwork;
-import dev.rensa.explorer.api.PropagationEvents;
 import dev.rensa.explorer.api.WalletLink;
+import dev.rensa.explorer.api.live.LiveEvents;
+import dev.rensa.explorer.api.live.LiveNetwork;
+import dev.rensa.explorer.api.live.PropagationEvents;
+import dev.rensa.explorer.api.query.Labels;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.index.ChainIndexer;

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.explorer.api.LiveNetwork;
+import dev.rensa.explorer.api.live.LiveNetwork;
 import dev.rensa.explorer.history.Recorder;
 import dev.rensa.explorer.tree.TreeTracker;
 import dev.rensa.service.database.DatabaseException;

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.explorer.api.LiveNetwork;
+import dev.rensa.explorer.api.live.LiveNetwork;
 import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexProgress;

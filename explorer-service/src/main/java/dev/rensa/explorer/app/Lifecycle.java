@@ -1,6 +1,6 @@
 package dev.rensa.explorer.app;
 
-import dev.rensa.explorer.api.LiveEvents;
+import dev.rensa.explorer.api.live.LiveEvents;
 import dev.rensa.explorer.lab.LabCommands;
 import dev.rensa.explorer.lab.StoryRunner;
 import dev.rensa.explorer.observe.NodeWatch;

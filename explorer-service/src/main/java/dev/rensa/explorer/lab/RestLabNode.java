@@ -1,13 +1,13 @@
 package dev.rensa.explorer.lab;
 
 import dev.rensa.protocol.api.BehaviourRequest;
-import dev.rensa.protocol.api.LabValidatorApi;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.protocol.api.MineRequest;
 import dev.rensa.protocol.api.MinedView;
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.protocol.api.route.LabValidatorApi;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeRefusalException;
 import jakarta.ws.rs.client.ClientRequestFilter;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AgreementInfo;
-import dev.rensa.explorer.api.SeriesInfo;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.SeriesInfo;
 import io.quarkus.qute.TemplateExtension;
 
 /** Each branch has one colour wherever it is shown: the best chain the first, the others by their order. */

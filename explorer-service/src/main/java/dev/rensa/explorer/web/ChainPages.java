@@ -1,15 +1,15 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AccountReader;
-import dev.rensa.explorer.api.BlockInfo;
-import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.BlockFinalityReader;
-import dev.rensa.explorer.api.Inputs;
-import dev.rensa.explorer.api.Search;
-import dev.rensa.explorer.api.SearchInfo;
-import dev.rensa.explorer.api.TraceReader;
-import dev.rensa.explorer.api.TransactionInfo;
-import dev.rensa.explorer.api.TransactionTrace;
+import dev.rensa.explorer.api.query.AccountReader;
+import dev.rensa.explorer.api.query.BlockFinalityReader;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.Inputs;
+import dev.rensa.explorer.api.query.Search;
+import dev.rensa.explorer.api.query.TraceReader;
+import dev.rensa.explorer.api.view.BlockInfo;
+import dev.rensa.explorer.api.view.SearchInfo;
+import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.explorer.api.view.TransactionTrace;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.TransactionInfo;
-import dev.rensa.explorer.api.TransactionTrace;
+import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.explorer.api.view.TransactionTrace;
 import java.util.List;
 
 /**

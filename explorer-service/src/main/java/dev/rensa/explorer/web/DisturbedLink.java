@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.LabInfo;
-import dev.rensa.explorer.api.LabInfo.LabNodeInfo;
+import dev.rensa.explorer.api.view.LabInfo;
+import dev.rensa.explorer.api.view.LabInfo.LabNodeInfo;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import java.util.List;
 import java.util.Map;

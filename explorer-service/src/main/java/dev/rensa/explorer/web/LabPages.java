@@ -1,12 +1,12 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.Inputs;
-import dev.rensa.explorer.api.LabInfo;
-import dev.rensa.explorer.api.LabReader;
-import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.explorer.api.TraceReader;
-import dev.rensa.explorer.api.TransactionTrace;
-import dev.rensa.explorer.api.ValidatorsReader;
+import dev.rensa.explorer.api.query.Inputs;
+import dev.rensa.explorer.api.query.LabReader;
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.TraceReader;
+import dev.rensa.explorer.api.query.ValidatorsReader;
+import dev.rensa.explorer.api.view.LabInfo;
+import dev.rensa.explorer.api.view.TransactionTrace;
 import dev.rensa.explorer.lab.StoryRunner;
 import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.service.http.ProblemException;

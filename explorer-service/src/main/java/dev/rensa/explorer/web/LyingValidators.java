@@ -1,11 +1,11 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.LabInfo;
-import dev.rensa.explorer.api.LabInfo.LabNodeInfo;
-import dev.rensa.explorer.api.NodeRef;
-import dev.rensa.explorer.api.ValidatorsInfo;
-import dev.rensa.explorer.api.ValidatorsInfo.EvidenceInfo;
-import dev.rensa.explorer.api.ValidatorsInfo.ValidatorInfo;
+import dev.rensa.explorer.api.view.LabInfo;
+import dev.rensa.explorer.api.view.LabInfo.LabNodeInfo;
+import dev.rensa.explorer.api.view.NodeRef;
+import dev.rensa.explorer.api.view.ValidatorsInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.EvidenceInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.ValidatorInfo;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AgreementInfo;
-import dev.rensa.explorer.api.NodeInfo;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.NodeInfo;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AgreementInfo;
-import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.BlockFinalityReader;
-import dev.rensa.explorer.api.Inputs;
-import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.explorer.api.ReorganisationReader;
-import dev.rensa.explorer.api.Series;
-import dev.rensa.explorer.api.Statistics;
-import dev.rensa.explorer.api.StatsInfo;
-import dev.rensa.explorer.api.StatusInfo;
+import dev.rensa.explorer.api.query.BlockFinalityReader;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.Inputs;
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.ReorganisationReader;
+import dev.rensa.explorer.api.query.Series;
+import dev.rensa.explorer.api.query.Statistics;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.StatsInfo;
+import dev.rensa.explorer.api.view.StatusInfo;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.genesis.Genesis;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.MempoolInfo;
-import dev.rensa.explorer.api.TransactionInfo;
+import dev.rensa.explorer.api.view.MempoolInfo;
+import dev.rensa.explorer.api.view.TransactionInfo;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.NodeInfo;
+import dev.rensa.explorer.api.view.NodeInfo;
 import dev.rensa.explorer.link.Link;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.ExplorerProblem;
+import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.service.http.HttpRules;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.Route;

@@ -1,11 +1,11 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AddressNames;
-import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.LabReader;
-import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.explorer.api.ValidatorsReader;
 import dev.rensa.explorer.api.WalletLink;
+import dev.rensa.explorer.api.query.AddressNames;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.LabReader;
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.ValidatorsReader;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.service.http.ProblemException;

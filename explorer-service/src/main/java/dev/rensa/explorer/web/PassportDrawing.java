@@ -1,8 +1,8 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.PassportInfo;
-import dev.rensa.explorer.api.PassportInfo.NodePages;
-import dev.rensa.explorer.api.PassportInfo.StampInfo;
+import dev.rensa.explorer.api.view.PassportInfo;
+import dev.rensa.explorer.api.view.PassportInfo.NodePages;
+import dev.rensa.explorer.api.view.PassportInfo.StampInfo;
 import io.quarkus.qute.TemplateExtension;
 import java.util.ArrayList;
 import java.util.List;

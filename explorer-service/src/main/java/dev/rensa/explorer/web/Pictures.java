@@ -1,9 +1,9 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.ChainReader;
-import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.explorer.api.TransactionTrace;
-import dev.rensa.explorer.api.TreeInfo;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.view.TransactionTrace;
+import dev.rensa.explorer.api.view.TreeInfo;
 import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;

@@ -1,7 +1,7 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.NetworkReader;
-import dev.rensa.explorer.api.ValidatorsReader;
+import dev.rensa.explorer.api.query.NetworkReader;
+import dev.rensa.explorer.api.query.ValidatorsReader;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,6 +1,6 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.ValidatorsInfo.NodeProblem;
+import dev.rensa.explorer.api.view.ValidatorsInfo.NodeProblem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.AgreementInfo;
-import dev.rensa.explorer.api.TreeInfo;
-import dev.rensa.explorer.api.TreeInfo.NodeName;
-import dev.rensa.explorer.api.TreeInfo.TreeBlockInfo;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.TreeInfo;
+import dev.rensa.explorer.api.view.TreeInfo.NodeName;
+import dev.rensa.explorer.api.view.TreeInfo.TreeBlockInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

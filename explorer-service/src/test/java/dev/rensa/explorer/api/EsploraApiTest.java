@@ -19,6 +19,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.notNullValue;
 
+import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.SplitNetwork;
 import dev.rensa.explorer.fixture.TestNetwork;

@@ -5,6 +5,7 @@ import static dev.rensa.explorer.fixture.TestNetwork.address;
 import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.explorer.api.live.LiveEvents;
 import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.LivingNetwork;
 import io.quarkus.test.common.TestResourceScope;

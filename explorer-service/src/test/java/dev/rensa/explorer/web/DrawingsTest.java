@@ -2,14 +2,14 @@ package dev.rensa.explorer.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.api.AgreementInfo;
-import dev.rensa.explorer.api.AgreementInfo.BranchInfo;
-import dev.rensa.explorer.api.AgreementInfo.BranchNode;
-import dev.rensa.explorer.api.PassportInfo;
-import dev.rensa.explorer.api.PassportInfo.NodePages;
-import dev.rensa.explorer.api.PassportInfo.StampInfo;
-import dev.rensa.explorer.api.TreeInfo;
-import dev.rensa.explorer.api.TreeInfo.TreeBlockInfo;
+import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.AgreementInfo.BranchInfo;
+import dev.rensa.explorer.api.view.AgreementInfo.BranchNode;
+import dev.rensa.explorer.api.view.PassportInfo;
+import dev.rensa.explorer.api.view.PassportInfo.NodePages;
+import dev.rensa.explorer.api.view.PassportInfo.StampInfo;
+import dev.rensa.explorer.api.view.TreeInfo;
+import dev.rensa.explorer.api.view.TreeInfo.TreeBlockInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package dev.rensa.explorer.web;
 import static dev.rensa.explorer.web.LyingValidators.Outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.explorer.api.LabInfo;
-import dev.rensa.explorer.api.LabInfo.LabNodeInfo;
-import dev.rensa.explorer.api.NodeRef;
-import dev.rensa.explorer.api.ValidatorsInfo;
-import dev.rensa.explorer.api.ValidatorsInfo.ValidatorInfo;
+import dev.rensa.explorer.api.view.LabInfo;
+import dev.rensa.explorer.api.view.LabInfo.LabNodeInfo;
+import dev.rensa.explorer.api.view.NodeRef;
+import dev.rensa.explorer.api.view.ValidatorsInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.ValidatorInfo;
 import dev.rensa.protocol.api.MiningView;
 import java.util.Arrays;
 import java.util.List;

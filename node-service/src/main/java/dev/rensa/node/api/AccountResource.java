@@ -1,14 +1,14 @@
 package dev.rensa.node.api;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.CheckpointState;
-import dev.rensa.node.chain.CommittedState;
+import dev.rensa.node.chain.state.CheckpointState;
+import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.SenderView;
 import dev.rensa.protocol.address.Address;
-import dev.rensa.protocol.api.AccountApi;
 import dev.rensa.protocol.api.AccountProofView;
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.route.AccountApi;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AccountProof;
 import dev.rensa.protocol.state.AccountState;

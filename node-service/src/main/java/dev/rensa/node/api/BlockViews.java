@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.BlockView;
 import dev.rensa.protocol.api.HeadersPage.HeaderView;

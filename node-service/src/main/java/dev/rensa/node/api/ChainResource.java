@@ -1,17 +1,17 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockState;
-import dev.rensa.node.chain.BranchTip;
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.BranchTip;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.api.BlockView;
-import dev.rensa.protocol.api.ChainApi;
 import dev.rensa.protocol.api.ChainPage;
 import dev.rensa.protocol.api.ForksView;
 import dev.rensa.protocol.api.ForksView.ForkView;
 import dev.rensa.protocol.api.HeadersPage;
 import dev.rensa.protocol.api.HeadersPage.HeaderView;
+import dev.rensa.protocol.api.route.ChainApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;

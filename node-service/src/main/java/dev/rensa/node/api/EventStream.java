@@ -2,7 +2,7 @@ package dev.rensa.node.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;

@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.NodeEvent;
+import dev.rensa.protocol.api.route.NodeApi;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;

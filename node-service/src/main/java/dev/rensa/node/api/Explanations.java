@@ -1,8 +1,8 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.TransactionPosition;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.mempool.BlockQueue;
 import dev.rensa.node.mempool.Fate;
 import dev.rensa.node.mempool.Mempool;

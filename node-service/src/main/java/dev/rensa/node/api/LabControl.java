@@ -2,7 +2,7 @@ package dev.rensa.node.api;
 
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.service.http.ProblemException;
 import java.util.List;

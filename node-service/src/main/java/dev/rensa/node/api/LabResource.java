@@ -2,12 +2,12 @@ package dev.rensa.node.api;
 
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.protocol.api.LabApi;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LabView.LinkFaultView;
 import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.protocol.api.route.LabApi;
 import io.smallrye.common.annotation.Blocking;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.rensa.node.api;
 
 import dev.rensa.protocol.api.BehaviourRequest;
-import dev.rensa.protocol.api.LabValidatorApi;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.ValidatorBehaviour;
+import dev.rensa.protocol.api.route.LabValidatorApi;
 import java.util.concurrent.CompletionStage;
 
 /** Makes a validator misbehave in the lab. */

@@ -1,6 +1,6 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 
 /**
  * Facts that do not change while a node runs.

@@ -2,8 +2,8 @@ package dev.rensa.node.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.node.chain.StorageException;
-import dev.rensa.protocol.api.NodeApi;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.BodySizeGuard;

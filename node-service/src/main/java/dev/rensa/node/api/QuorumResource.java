@@ -1,10 +1,10 @@
 package dev.rensa.node.api;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.TransactionPosition;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.protocol.api.QuorumApi;
+import dev.rensa.node.chain.block.TransactionPosition;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.TransactionId;

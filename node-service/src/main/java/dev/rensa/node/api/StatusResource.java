@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolView;
@@ -9,11 +9,11 @@ import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.protocol.api.PeersView;
 import dev.rensa.protocol.api.PeersView.CandidateView;
-import dev.rensa.protocol.api.StatusApi;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.StatusView.ClockView;
 import dev.rensa.protocol.api.StatusView.SnapshotView;
 import dev.rensa.protocol.api.StatusView.SyncView;
+import dev.rensa.protocol.api.route.StatusApi;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;

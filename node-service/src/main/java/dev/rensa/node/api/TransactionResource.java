@@ -1,12 +1,12 @@
 package dev.rensa.node.api;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.TransactionPosition;
+import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.protocol.api.ExplanationView;
-import dev.rensa.protocol.api.TransactionApi;
 import dev.rensa.protocol.api.TransactionProofView;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.route.TransactionApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.TransactionId;

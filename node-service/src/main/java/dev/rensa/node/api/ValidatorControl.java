@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;

@@ -1,10 +1,11 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.LabControl;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.verdict.Rejection;

@@ -1,10 +1,13 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.chain.BackgroundWork;
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.GenesisChoice;
+import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.maintenance.BackupSource;
 import dev.rensa.node.maintenance.ChainBackup;
 import dev.rensa.node.maintenance.ChainExport;
@@ -14,8 +17,8 @@ import dev.rensa.node.maintenance.HttpBackupSource;
 import dev.rensa.node.maintenance.MaintenanceException;
 import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.maintenance.StoreCheck;
-import dev.rensa.node.quorum.QuorumAudit;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.QuorumAudit;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;

@@ -1,5 +1,7 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.thread.BackgroundThread;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package dev.rensa.node.app;
 
-import dev.rensa.node.chain.BackgroundWork;
+import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.function.Consumer;

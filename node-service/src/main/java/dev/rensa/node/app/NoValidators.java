@@ -1,8 +1,8 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.ValidatorControl;
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.block.Block;

@@ -1,6 +1,7 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.EventStream;
+import dev.rensa.node.app.miner.MinerThread;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.mempool.Mempool;

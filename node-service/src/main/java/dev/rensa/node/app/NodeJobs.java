@@ -2,6 +2,7 @@ package dev.rensa.node.app;
 
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
+import dev.rensa.node.app.settings.NodeConfig;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ApplicationNotRunning;
 import jakarta.inject.Singleton;

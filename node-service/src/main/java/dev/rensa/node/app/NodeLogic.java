@@ -1,10 +1,17 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.report.NodeEvents;
+import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.settings.NodeSettings;
+import dev.rensa.node.app.settings.SyncMode;
+import dev.rensa.node.app.thread.BackgroundThread;
+import dev.rensa.node.app.thread.ParallelSignatureChecks;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.peer.PeerEvents;
+import dev.rensa.node.peer.link.PeerEvents;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.ValidatorLab;
 import java.security.SecureRandom;

@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.service.node.NameMemory;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusBindException;

@@ -1,10 +1,14 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.thread.BackgroundThread;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
-import dev.rensa.node.chain.StorageException;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;

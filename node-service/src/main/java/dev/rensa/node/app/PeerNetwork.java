@@ -1,17 +1,21 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.NodeFacts;
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.settings.NodeSettings;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.LinkRule;
-import dev.rensa.node.peer.LocalTip;
 import dev.rensa.node.peer.NodeIdentity;
-import dev.rensa.node.peer.PeerEvents;
 import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.PeerTransportConfig;
+import dev.rensa.node.peer.link.LinkRule;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.message.LocalTip;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.time.InstantSource;

@@ -1,5 +1,7 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.discovery.CandidateSource;
@@ -14,9 +16,9 @@ import dev.rensa.node.discovery.StaticSource;
 import dev.rensa.node.discovery.SystemNameResolver;
 import dev.rensa.node.discovery.TransportNetwork;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
 import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;

@@ -1,9 +1,10 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.quorum.EpochState;
-import dev.rensa.node.quorum.TrustedBlock;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.quorum.Proposal;
 import java.io.IOException;

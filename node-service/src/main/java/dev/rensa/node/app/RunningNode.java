@@ -2,6 +2,16 @@ package dev.rensa.node.app;
 
 import dev.rensa.node.api.EventStream;
 import dev.rensa.node.api.NodeFacts;
+import dev.rensa.node.app.miner.BlockMaker;
+import dev.rensa.node.app.miner.MinerThread;
+import dev.rensa.node.app.report.NodeCounters;
+import dev.rensa.node.app.report.NodeEvents;
+import dev.rensa.node.app.settings.CannotStartException;
+import dev.rensa.node.app.settings.GenesisChoice;
+import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.settings.NodeSettings;
+import dev.rensa.node.app.thread.SubmissionQueue;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.peer.NodeIdentity;

@@ -1,18 +1,19 @@
 package dev.rensa.node.app;
 
 import dev.rensa.node.api.ValidatorControl;
-import dev.rensa.node.chain.BlockEntry;
+import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.peer.PeerStatus;
 import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.quorum.ConsensusRole;
-import dev.rensa.node.quorum.EpochState;
 import dev.rensa.node.quorum.Evidence;
-import dev.rensa.node.quorum.Finality;
-import dev.rensa.node.quorum.FinalityReader;
 import dev.rensa.node.quorum.QuorumNode;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.Finality;
+import dev.rensa.node.quorum.finality.FinalityReader;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;

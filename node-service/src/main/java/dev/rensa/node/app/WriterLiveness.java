@@ -1,5 +1,6 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.thread.WriterThread;
 import jakarta.inject.Singleton;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;

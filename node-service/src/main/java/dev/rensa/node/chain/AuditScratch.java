@@ -1,5 +1,10 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.node.chain.storage.StorageSnapshot;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

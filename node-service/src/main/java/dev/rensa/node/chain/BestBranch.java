@@ -1,5 +1,13 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,12 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.CheckedBlock;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.CheckedBlock;
+import dev.rensa.node.chain.block.PreparedBlock;
+import dev.rensa.node.chain.block.UncheckedBlock;
+import dev.rensa.node.chain.storage.Records;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;

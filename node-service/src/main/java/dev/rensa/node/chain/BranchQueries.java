@@ -1,5 +1,8 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BranchTip;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;

@@ -1,5 +1,24 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.BranchTip;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.CheckedBlock;
+import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.chain.block.PreparedBlock;
+import dev.rensa.node.chain.block.TransactionPosition;
+import dev.rensa.node.chain.block.UncheckedBlock;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.state.CommittedState;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.node.chain.storage.WriteGuard;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

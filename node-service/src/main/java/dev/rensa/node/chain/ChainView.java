@@ -1,5 +1,10 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BranchTip;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.TransactionPosition;
+import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,5 +1,7 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.block.Block;
 import java.util.ArrayList;
 import java.util.List;

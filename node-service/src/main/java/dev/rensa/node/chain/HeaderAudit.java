@@ -1,5 +1,11 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.protocol.verdict.Rejection;
 
 /** The result of submitting headers. */

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

@@ -1,5 +1,9 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,5 +1,21 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.TransactionPosition;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.state.CheckpointState;
+import dev.rensa.node.chain.state.CommittedState;
+import dev.rensa.node.chain.state.StateRoots;
+import dev.rensa.node.chain.state.StateStore;
+import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;

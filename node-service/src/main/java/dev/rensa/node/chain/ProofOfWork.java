@@ -1,5 +1,7 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

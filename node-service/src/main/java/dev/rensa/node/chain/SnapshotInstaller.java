@@ -1,5 +1,8 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.WriteGuard;
 import dev.rensa.protocol.genesis.Allocation;
 import java.util.List;
 

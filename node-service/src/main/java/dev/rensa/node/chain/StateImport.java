@@ -1,5 +1,15 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.state.BucketTable;
+import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.HeaderRecord;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.WriteGuard;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,14 +1,14 @@
 package dev.rensa.node.core;
 
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.chain.CheckedBlock;
-import dev.rensa.node.chain.PreparedBlock;
-import dev.rensa.node.chain.SignatureChecks;
-import dev.rensa.node.chain.UncheckedBlock;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.CheckedBlock;
+import dev.rensa.node.chain.block.PreparedBlock;
+import dev.rensa.node.chain.block.SignatureChecks;
+import dev.rensa.node.chain.block.UncheckedBlock;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.sync.BlockIntake;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -3,7 +3,7 @@ package dev.rensa.node.core;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.core.ClockReport.State;
 import dev.rensa.node.peer.AddressGroups;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;

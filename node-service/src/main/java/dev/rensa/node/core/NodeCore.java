@@ -1,10 +1,10 @@
 package dev.rensa.node.core;
 
-import dev.rensa.node.chain.BackgroundWork;
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.SignatureChecks;
+import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.gossip.BlockAnnouncementTimes;
 import dev.rensa.node.gossip.BlockAnnouncer;
 import dev.rensa.node.gossip.CompactBlocks;
@@ -13,12 +13,12 @@ import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.TransactionIntake;
 import dev.rensa.node.mempool.Trial;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerEvents;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.node.snapshot.PeerTips;
 import dev.rensa.node.snapshot.SnapshotJoin;
 import dev.rensa.node.snapshot.SnapshotProgress;
@@ -45,7 +45,7 @@ import java.util.random.RandomGenerator;
 /**
  * One node without sockets, disk, clock and threads. All methods belong to the writer thread, unless stated otherwise.
  *
- * <p>A {@link dev.rensa.node.chain.StorageException} is propagated. Nothing may be called after it, and a new node must
+ * <p>A {@link dev.rensa.node.chain.storage.StorageException} is propagated. Nothing may be called after it, and a new node must
  * be opened on the storage.
  */
 public final class NodeCore implements PeerEvents {

@@ -1,13 +1,13 @@
 package dev.rensa.node.core;
 
-import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.gossip.RelayListener;
 import dev.rensa.node.mempool.MempoolListener;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.rensa.node.core;
 
 import dev.rensa.node.peer.AddressGroups;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.AddressGroups;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

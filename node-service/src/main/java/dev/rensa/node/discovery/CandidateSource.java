@@ -1,6 +1,6 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;

@@ -1,9 +1,9 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

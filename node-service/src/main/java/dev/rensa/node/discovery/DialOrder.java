@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.AddressGroups;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

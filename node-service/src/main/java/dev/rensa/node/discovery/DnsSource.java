@@ -1,6 +1,6 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

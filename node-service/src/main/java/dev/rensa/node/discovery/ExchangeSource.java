@@ -1,9 +1,9 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.AddressGroups;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;

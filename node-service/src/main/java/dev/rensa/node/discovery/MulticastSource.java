@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.HostResolver;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.HostResolver;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;

@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;

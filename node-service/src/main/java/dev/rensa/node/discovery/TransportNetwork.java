@@ -1,9 +1,9 @@
 package dev.rensa.node.discovery;
 
 import dev.rensa.node.peer.DialOutcome;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.PeerTransport;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 
 /** One peer's share of the transactions that are wanted, requested or being checked. Writer thread only. */
 final class Announcer {

@@ -1,11 +1,11 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.LinkedHashMap;

@@ -1,14 +1,14 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockOutcome;
-import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,6 +1,6 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.rensa.node.gossip;
 import dev.rensa.node.gossip.DeferredTransactions.Deferred;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.TransactionIntake;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.time.InstantSource;

@@ -1,9 +1,9 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,16 +1,16 @@
 package dev.rensa.node.gossip;
 
-import dev.rensa.node.chain.ChainChange;
+import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.TransactionIntake;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.ShortIds;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;

@@ -1,10 +1,10 @@
 package dev.rensa.node.lab;
 
-import dev.rensa.node.peer.ForwardingLink;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageCodec;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.ForwardingLink;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;

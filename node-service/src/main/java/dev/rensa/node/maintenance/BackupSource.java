@@ -1,8 +1,8 @@
 package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.quorum.FinalityReader;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.FinalityReader;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

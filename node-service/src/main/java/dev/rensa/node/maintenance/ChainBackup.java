@@ -2,7 +2,7 @@ package dev.rensa.node.maintenance;
 
 import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
 import dev.rensa.node.maintenance.ProvenHeaders.UnprovenException;
-import dev.rensa.protocol.api.QuorumApi;
+import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

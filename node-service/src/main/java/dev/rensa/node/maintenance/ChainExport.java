@@ -1,8 +1,8 @@
 package dev.rensa.node.maintenance;
 
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import java.io.BufferedOutputStream;

@@ -1,7 +1,7 @@
 package dev.rensa.node.maintenance;
 
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.MalformedException;

@@ -1,11 +1,11 @@
 package dev.rensa.node.maintenance;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
-import dev.rensa.node.quorum.EpochState;
-import dev.rensa.node.quorum.TrustedBlock;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;

@@ -2,9 +2,9 @@ package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.HeaderOutcome;
-import dev.rensa.node.chain.InMemoryStorage;
-import dev.rensa.node.chain.StorageBatch;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;

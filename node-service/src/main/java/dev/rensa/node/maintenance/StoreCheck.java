@@ -2,7 +2,7 @@ package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.ChainAudit;
 import dev.rensa.node.chain.Consensus;
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;

@@ -1,6 +1,6 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.ChainChange;
+import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;

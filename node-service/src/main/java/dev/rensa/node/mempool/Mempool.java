@@ -1,7 +1,7 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.ChainChange;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;

@@ -1,7 +1,7 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.node.chain.SignatureChecks;
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.block.SignatureChecks;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

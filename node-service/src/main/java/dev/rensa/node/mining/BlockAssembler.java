@@ -1,6 +1,6 @@
 package dev.rensa.node.mining;
 
-import dev.rensa.node.chain.HeaderTemplate;
+import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.protocol.crypto.PublicKey;
 

@@ -1,6 +1,6 @@
 package dev.rensa.node.mining;
 
-import dev.rensa.node.chain.HeaderTemplate;
+import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.PeerAddress;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.NodeKey;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

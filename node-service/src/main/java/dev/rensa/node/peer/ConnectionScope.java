@@ -1,5 +1,10 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.verdict.Fault;

@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.Optional;
 

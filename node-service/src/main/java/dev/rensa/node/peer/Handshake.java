@@ -1,5 +1,8 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Signature;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The listener answers a hello from another network with its own before it refuses, so that both logs can show both
  * hashes. Only the listener decides with both proofs at hand. The dialer is connected when it receives WELCOME.
  */
-final class Handshake {
+public final class Handshake {
 
     /**
      * The result of processing a payload.
@@ -34,7 +37,7 @@ final class Handshake {
      * @param refusal why the connection ends; said in a goodbye after the replies
      * @param complete whether the other side has proved its key and, to the dialer, said welcome
      */
-    record Step(List<byte[]> replies, Optional<Rejection> refusal, boolean complete) {
+    public record Step(List<byte[]> replies, Optional<Rejection> refusal, boolean complete) {
         private static Step reply(byte[]... replies) {
             return new Step(List.of(replies), Optional.empty(), false);
         }
@@ -76,7 +79,7 @@ final class Handshake {
      * @param checkHello rejects a hello from another network, from this node or with a key that is not allowed
      * @param checkProven may reject a node whose key is proved; called by the dialer before it proves its own
      */
-    Handshake(
+    public Handshake(
             NodeIdentity identity,
             boolean dialed,
             Hello own,
@@ -93,7 +96,7 @@ final class Handshake {
     }
 
     /** The dialer's first payload. */
-    byte[] greeting() {
+    public byte[] greeting() {
         return payload(FrameType.HELLO, ownHello);
     }
 
@@ -118,7 +121,7 @@ final class Handshake {
      *
      * @throws MalformedException if it is not canonical or not what comes next
      */
-    Step receive(byte[] payload) {
+    public Step receive(byte[] payload) {
         FrameType type = FrameType.ofNumber(payload[0] & 0xff);
         byte[] body = Arrays.copyOfRange(payload, FrameType.TYPE_BYTES, payload.length);
         return switch (awaits) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.Message;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -1,5 +1,8 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.FrameBuffer;
+import dev.rensa.node.peer.message.FrameGate;
+import dev.rensa.node.peer.message.FrameType;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

@@ -1,5 +1,8 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkRule;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Collection;
@@ -19,12 +22,12 @@ import org.jboss.logging.Logger;
  *
  * <p>Thread-safe.
  */
-final class LinkTable {
+public final class LinkTable {
 
     /** Maximum number of unfinished inbound handshakes, in total and per remote address. */
     static final int MAX_HANDSHAKES = 128;
 
-    static final int MAX_HANDSHAKES_PER_ADDRESS = 32;
+    public static final int MAX_HANDSHAKES_PER_ADDRESS = 32;
 
     private static final Logger LOG = Logger.getLogger(LinkTable.class);
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Schnorr;

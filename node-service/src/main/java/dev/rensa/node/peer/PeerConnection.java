@@ -1,5 +1,14 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Frames;
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.TlsFailures;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.MessageLimits;
+
 /**
  * Limits of the transport. Not part of the protocol: each node may choose its own.
  *
@@ -13,7 +15,7 @@ package dev.rensa.node.peer;
  * @param receiveBytes frames of all peers together that are arriving or in flight; no further large frame is read at
  *     this limit
  * @param sendBytes total size of all send queues; requests wait at this limit
- * @param workPerSecond units of work ({@link WorkCost}) that one peer may cause; further messages wait
+ * @param workPerSecond units of work ({@code WorkCost}) that one peer may cause; further messages wait
  * @param connectTimeoutMillis for TCP, and separately for resolving the name
  * @param handshakeTimeoutMillis from the open connection to its admission
  * @param pingIntervalMillis between two outgoing pings
@@ -81,7 +83,7 @@ public record PeerLimits(
      * Maximum number of inbound links. An eighth of all slots is reserved for outbound links, and at least one if there
      * are several.
      */
-    int maxInbound() {
+    public int maxInbound() {
         return maxPeers == 1 ? 1 : maxPeers - Math.max(1, maxPeers / 8);
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.PeerInfo;
 import java.util.OptionalDouble;
 
 /**

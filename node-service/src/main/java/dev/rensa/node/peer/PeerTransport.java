@@ -1,5 +1,14 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkRule;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.ChannelBinding;
+import dev.rensa.node.peer.tls.TlsFailures;
+import dev.rensa.node.peer.tls.TlsSessions;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.limit.RateLimitedLog;

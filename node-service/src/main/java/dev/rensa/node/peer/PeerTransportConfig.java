@@ -1,5 +1,9 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.PeerTls;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.Optional;
 import java.util.Set;

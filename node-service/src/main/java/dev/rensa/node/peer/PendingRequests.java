@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.EnumMap;

@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.FrameType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

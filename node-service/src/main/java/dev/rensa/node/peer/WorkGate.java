@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.WorkCost;
 import dev.rensa.service.limit.TokenBucket;
 import java.util.ArrayDeque;
 import java.util.Queue;

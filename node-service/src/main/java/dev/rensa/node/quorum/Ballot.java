@@ -1,8 +1,8 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;

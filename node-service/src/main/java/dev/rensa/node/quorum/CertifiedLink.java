@@ -1,8 +1,9 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.ForwardingLink;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.ForwardingLink;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;

@@ -1,8 +1,10 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;

@@ -1,8 +1,9 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;

@@ -1,13 +1,14 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.CheckedBlock;
-import dev.rensa.node.chain.HeaderTemplate;
-import dev.rensa.node.chain.PreparedBlock;
-import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.chain.block.CheckedBlock;
+import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.chain.block.PreparedBlock;
+import dev.rensa.node.chain.block.SignatureChecks;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mining.BlockAssembler;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;

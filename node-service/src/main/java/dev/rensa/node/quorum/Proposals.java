@@ -1,12 +1,12 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.gossip.Rebuild;
 import dev.rensa.node.gossip.ShortIdKey;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;

@@ -1,15 +1,19 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.SignatureChecks;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.SignatureChecks;
+import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.mempool.Mempool;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerEvents;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.Epochs;
+import dev.rensa.node.quorum.finality.FinalityReader;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

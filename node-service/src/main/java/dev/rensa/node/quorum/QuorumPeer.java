@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.VoteKind;

@@ -1,7 +1,8 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.LinkedHashMap;

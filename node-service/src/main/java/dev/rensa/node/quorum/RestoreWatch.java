@@ -1,6 +1,8 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;

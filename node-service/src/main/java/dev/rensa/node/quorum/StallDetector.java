@@ -1,6 +1,6 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.ForwardingLink;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.link.ForwardingLink;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Statement;

@@ -2,6 +2,7 @@ package dev.rensa.node.quorum;
 
 import dev.rensa.node.quorum.Candidates.Candidate;
 import dev.rensa.node.quorum.Candidates.Verdict;
+import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,7 +1,7 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.protocol.quorum.Validators;
 import java.time.InstantSource;
 import java.util.List;

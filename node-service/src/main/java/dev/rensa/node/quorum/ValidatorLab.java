@@ -1,11 +1,12 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerEvents;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;

@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;

@@ -1,6 +1,6 @@
 package dev.rensa.node.setup;
 
-import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;

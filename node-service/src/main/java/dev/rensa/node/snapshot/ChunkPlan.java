@@ -1,7 +1,7 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateKey;

@@ -1,7 +1,7 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.PendingRequest;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.PendingRequest;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,10 +1,10 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.PendingRequest;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.PendingRequest;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

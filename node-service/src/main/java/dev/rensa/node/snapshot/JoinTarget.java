@@ -1,7 +1,7 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import java.util.Optional;

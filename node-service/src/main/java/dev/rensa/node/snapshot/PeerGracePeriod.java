@@ -1,6 +1,6 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
 import java.time.InstantSource;
 
 /**

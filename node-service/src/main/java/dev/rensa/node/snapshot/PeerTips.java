@@ -1,6 +1,6 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.Optional;
 

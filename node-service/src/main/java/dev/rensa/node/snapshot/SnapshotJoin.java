@@ -1,12 +1,12 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.StateImport;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;

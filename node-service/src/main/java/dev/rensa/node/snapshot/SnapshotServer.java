@@ -1,15 +1,15 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.CheckpointState;
-import dev.rensa.node.chain.CommittedState;
-import dev.rensa.node.peer.AnswersInOrder;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.state.CheckpointState;
+import dev.rensa.node.chain.state.CommittedState;
+import dev.rensa.node.peer.link.AnswersInOrder;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.state.StateBucket;
 import java.nio.ByteBuffer;

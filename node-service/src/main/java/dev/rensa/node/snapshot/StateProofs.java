@@ -1,6 +1,6 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.merkle.MerkleTree;

@@ -15,7 +15,7 @@ interface FormatStep {
     /**
      * Changes the copy.
      *
-     * @param tables the store's column families by {@link dev.rensa.node.chain.Column#label}; a table that is new in
+     * @param tables the store's column families by {@link dev.rensa.node.chain.storage.Column#label}; a table that is new in
      *     the next format is created by {@link RocksDB#createColumnFamily}
      * @throws RocksDBException if the copy cannot be read or written; the store keeps its format then
      */

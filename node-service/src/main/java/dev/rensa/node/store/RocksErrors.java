@@ -1,6 +1,6 @@
 package dev.rensa.node.store;
 
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.storage.StorageException;
 import java.nio.file.Path;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;

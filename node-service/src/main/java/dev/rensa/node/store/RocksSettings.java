@@ -1,6 +1,6 @@
 package dev.rensa.node.store;
 
-import dev.rensa.node.chain.Column;
+import dev.rensa.node.chain.storage.Column;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.rocksdb.BlockBasedTableConfig;

@@ -1,11 +1,11 @@
 package dev.rensa.node.store;
 
-import dev.rensa.node.chain.ChainStorage;
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
-import dev.rensa.node.chain.StorageException;
-import dev.rensa.node.chain.StorageReader;
-import dev.rensa.node.chain.StorageSnapshot;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.node.chain.storage.StorageSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rensa.node.store;
 
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BlockOutcome;
-import dev.rensa.node.chain.UncheckedBlock;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.UncheckedBlock;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
 import java.util.function.BiConsumer;

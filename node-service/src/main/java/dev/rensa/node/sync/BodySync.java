@@ -1,14 +1,14 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockOutcome;
-import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.UncheckedBlock;
-import dev.rensa.node.peer.EncodedBody;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.UncheckedBlock;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.EncodedBody;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.node.sync.SyncPeer.BodyRequest;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Fault;

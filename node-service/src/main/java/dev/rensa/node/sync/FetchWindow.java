@@ -1,10 +1,10 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView.MissingRange;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.time.InstantSource;
 import java.util.ArrayList;

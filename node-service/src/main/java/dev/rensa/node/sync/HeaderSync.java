@@ -1,13 +1,13 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BlockState;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.HeaderBranch;
 import dev.rensa.node.chain.HeaderOutcome;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BlockState;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.node.sync.SyncPeer.HeaderProof;
 import dev.rensa.node.sync.SyncPeer.HeaderRequest;
 import dev.rensa.protocol.block.BlockHeader;

@@ -1,6 +1,6 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 

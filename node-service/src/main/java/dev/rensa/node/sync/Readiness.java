@@ -1,6 +1,6 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.verdict.Rejection;
 
 /** Receives the sync events that matter to an operator. */

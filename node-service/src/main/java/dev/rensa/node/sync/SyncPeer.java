@@ -1,12 +1,12 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BlockEntry;
 import dev.rensa.node.chain.HeaderBranch;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.PendingRequest;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.PendingRequest;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package dev.rensa.node.sync;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.ChainHead;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.PendingRequest;
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.link.PendingRequest;
+import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

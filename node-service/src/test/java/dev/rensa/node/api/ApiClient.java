@@ -6,8 +6,8 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.transaction.Transaction;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;

@@ -2,7 +2,7 @@ package dev.rensa.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.core.ClockReport.State;
 import dev.rensa.node.discovery.Candidate;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.file.Path;

@@ -2,11 +2,12 @@ package dev.rensa.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.chain.BusyNode;
-import dev.rensa.node.chain.Column;
 import dev.rensa.node.chain.JoinedChain;
-import dev.rensa.node.chain.StorageBatch;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;

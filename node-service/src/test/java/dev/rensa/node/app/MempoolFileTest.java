@@ -2,8 +2,8 @@ package dev.rensa.node.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.api.TestNetwork;
+import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.peer.PeerNode;
 import dev.rensa.protocol.transaction.Transaction;
 import io.quarkus.scheduler.SuccessfulExecution;

@@ -1,9 +1,10 @@
 package dev.rensa.node.app;
 
+import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.discovery.AddressBook;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerLink;
 import dev.rensa.node.peer.PeerNode;
+import dev.rensa.node.peer.link.PeerLink;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.vertx.core.Vertx;

@@ -3,10 +3,11 @@ package dev.rensa.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.maintenance.FinalChain;
-import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.io.IOException;
 import java.nio.file.Files;

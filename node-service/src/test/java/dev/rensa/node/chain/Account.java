@@ -22,7 +22,7 @@ public record Account(Amount balance, long nextNonce) {
         return equals(EMPTY);
     }
 
-    byte[] toStored() {
+    public byte[] toStored() {
         return ByteBuffer.allocate(16).putLong(balance.mon()).putLong(nextNonce).array();
     }
 }

@@ -2,6 +2,8 @@ package dev.rensa.node.chain;
 
 import static dev.rensa.node.chain.TestNetwork.account;
 
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.transaction.Transaction;

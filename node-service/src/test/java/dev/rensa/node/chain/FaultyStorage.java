@@ -1,5 +1,11 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.node.chain.storage.StorageSnapshot;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

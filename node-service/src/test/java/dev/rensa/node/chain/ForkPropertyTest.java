@@ -2,6 +2,10 @@ package dev.rensa.node.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;

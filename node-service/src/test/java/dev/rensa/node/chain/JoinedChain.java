@@ -1,5 +1,8 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.state.CheckpointState;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.state.BucketRoots;

@@ -2,6 +2,7 @@ package dev.rensa.node.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import org.junit.jupiter.api.Test;
 
 class KillAtEveryCommitTest {

@@ -3,6 +3,8 @@ package dev.rensa.node.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.Block;
 import java.util.function.Supplier;
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.state.BackgroundWork;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;

@@ -3,6 +3,9 @@ package dev.rensa.node.chain;
 import static dev.rensa.node.chain.TestNetwork.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.genesis.Genesis;

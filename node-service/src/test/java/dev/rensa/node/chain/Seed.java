@@ -1,10 +1,10 @@
 package dev.rensa.node.chain;
 
 /** The seed of a random test: printed, and chosen by {@code -Dseed=}. */
-final class Seed {
+public final class Seed {
     private Seed() {}
 
-    static long print(String test) {
+    public static long print(String test) {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println(test + ": -Dseed=" + seed);
         return seed;

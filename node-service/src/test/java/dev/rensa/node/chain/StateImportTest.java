@@ -3,6 +3,12 @@ package dev.rensa.node.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;

@@ -2,6 +2,10 @@ package dev.rensa.node.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,5 +1,7 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.util.SortedMap;
 import java.util.TreeMap;

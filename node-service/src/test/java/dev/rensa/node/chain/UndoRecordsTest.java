@@ -3,6 +3,8 @@ package dev.rensa.node.chain;
 import static dev.rensa.node.chain.TestNetwork.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,18 +2,18 @@ package dev.rensa.node.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.LateWork;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolLimits;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.work.Work;

@@ -3,8 +3,8 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.TestNetwork;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.fuzz.FuzzCheck;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import java.util.List;

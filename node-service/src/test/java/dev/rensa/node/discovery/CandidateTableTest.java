@@ -3,7 +3,7 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.DialOutcome;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.DialOutcome;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;

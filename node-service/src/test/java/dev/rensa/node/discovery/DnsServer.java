@@ -1,7 +1,7 @@
 package dev.rensa.node.discovery;
 
-import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerNode;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerNode;
+import dev.rensa.node.peer.message.PeerAddress;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

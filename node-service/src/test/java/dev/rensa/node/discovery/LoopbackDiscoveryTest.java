@@ -3,8 +3,8 @@ package dev.rensa.node.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerNode;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

@@ -2,7 +2,7 @@ package dev.rensa.node.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.peer.message.PeerAddress;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

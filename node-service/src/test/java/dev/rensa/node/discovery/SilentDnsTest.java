@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.peer.DialOutcome;
 import dev.rensa.node.peer.HostLookups;
-import dev.rensa.node.peer.PeerAddress;
 import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerNode;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

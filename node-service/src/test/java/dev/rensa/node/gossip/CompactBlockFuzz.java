@@ -2,12 +2,12 @@ package dev.rensa.node.gossip;
 
 import dev.rensa.node.chain.BusyNode;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.fuzz.FuzzCheck;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.ShortIds;
 import dev.rensa.node.peer.WireMessages;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;

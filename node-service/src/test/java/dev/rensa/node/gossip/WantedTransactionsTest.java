@@ -2,7 +2,7 @@ package dev.rensa.node.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

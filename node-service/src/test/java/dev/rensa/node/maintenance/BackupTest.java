@@ -3,10 +3,10 @@ package dev.rensa.node.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.quorum.TrustedBlock;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.quorum.finality.TrustedBlock;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteReader;

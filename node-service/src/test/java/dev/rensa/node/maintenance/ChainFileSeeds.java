@@ -1,7 +1,7 @@
 package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.BusyNode;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

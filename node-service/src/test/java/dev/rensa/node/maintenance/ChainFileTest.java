@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.node.chain.BusyNode;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.genesis.Genesis;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

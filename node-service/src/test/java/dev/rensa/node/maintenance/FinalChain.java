@@ -2,13 +2,13 @@ package dev.rensa.node.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.BackgroundWork;
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.HeaderTemplate;
-import dev.rensa.node.chain.InMemoryStorage;
-import dev.rensa.node.quorum.EpochState;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,13 +1,13 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.Account;
-import dev.rensa.node.chain.BlockEntry;
-import dev.rensa.node.chain.BranchTip;
-import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.chain.ChainHead;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.CommittedState;
-import dev.rensa.node.chain.TransactionPosition;
+import dev.rensa.node.chain.block.BlockEntry;
+import dev.rensa.node.chain.block.BranchTip;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.TransactionPosition;
+import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

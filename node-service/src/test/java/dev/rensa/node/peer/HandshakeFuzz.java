@@ -1,6 +1,9 @@
 package dev.rensa.node.peer;
 
 import dev.rensa.node.fuzz.FuzzCheck;
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;

@@ -3,6 +3,9 @@ package dev.rensa.node.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.rensa.node.peer.message.Hello;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.tls.ChannelBinding;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;

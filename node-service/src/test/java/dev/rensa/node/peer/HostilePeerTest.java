@@ -2,6 +2,13 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
+import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.ShortIds;
+import dev.rensa.node.peer.message.Wire;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
@@ -24,16 +27,16 @@ import java.util.List;
 import java.util.Map;
 
 /** One message of each kind, always the same. Their bytes are frozen in {@code messages.properties}. */
-final class MessageSamples {
+public final class MessageSamples {
 
     private static final BlockHash NETWORK = BlockHash.of(digest("network"));
 
-    static final int BUCKET = 0xabcd;
+    public static final int BUCKET = 0xabcd;
 
     private MessageSamples() {}
 
     /** Under the names that the frozen vectors have. */
-    static Map<String, Message> all() {
+    public static Map<String, Message> all() {
         Map<String, Message> samples = new LinkedHashMap<>();
         samples.put("ping", new Message.Ping(0x0123_4567_89ab_cdefL));
         samples.put("pong", new Message.Pong(-1));
@@ -95,12 +98,12 @@ final class MessageSamples {
         return samples;
     }
 
-    static StateBucket bucket() {
+    public static StateBucket bucket() {
         return new StateBucket(
                 List.of(new AccountState(PublicKey.fromHex("abcd" + "5".repeat(60)), Amount.ofMon(7), 3)));
     }
 
-    static Transaction transaction(long nonce, String memo) {
+    public static Transaction transaction(long nonce, String memo) {
         PrivateKey key = PrivateKey.of(digest("sender"));
         TransferBody body = TransferBody.of(
                         0x0a0b_0c0d,
@@ -114,7 +117,7 @@ final class MessageSamples {
         return body.sign(key, NETWORK, new byte[32]);
     }
 
-    static BlockHeader header(long height) {
+    public static BlockHeader header(long height) {
         return new BlockHeader(
                 height,
                 hash("parent" + height),
@@ -126,7 +129,7 @@ final class MessageSamples {
                 42);
     }
 
-    static BlockHash hash(String of) {
+    public static BlockHash hash(String of) {
         return BlockHash.of(digest(of));
     }
 

@@ -2,6 +2,10 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
+import dev.rensa.node.peer.message.Wire;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,13 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.link.LinkRule;
+import dev.rensa.node.peer.link.PeerEvents;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.PeerTls;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.verdict.Rejection;
@@ -24,7 +32,7 @@ import java.util.function.BooleanSupplier;
 public final class PeerNode implements PeerEvents, AutoCloseable {
 
     public static final BlockHash NETWORK = BlockHash.fromHex("11".repeat(32));
-    static final int MAX_BLOCK_BYTES = 4 << 20;
+    public static final int MAX_BLOCK_BYTES = 4 << 20;
     public static final PeerLimits LIMITS = TestLimits.withBudgets(
             TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), 1_000, 15_000, 45_000),
             16, 1 << 20, 64L << 20, 64L << 20, 1_000_000);
@@ -41,7 +49,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     }
 
     final NodeIdentity identity;
-    final PeerTransport transport;
+    public final PeerTransport transport;
     final Set<NodeKey> ruledOut = ConcurrentHashMap.newKeySet();
     final ExecutorService writer = Executors.newSingleThreadExecutor();
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -79,7 +87,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
         return start(vertx, key, NETWORK, LIMITS, Set.of(), Optional.empty(), new Place("127.0.0.1", 0, names));
     }
 
-    static PeerNode start(
+    public static PeerNode start(
             Vertx vertx, int key, BlockHash network, PeerLimits limits, Set<NodeKey> allowed, Optional<PeerTls> tls) {
         return start(vertx, key, network, limits, allowed, tls, new Place("127.0.0.1", 0, new HostLookups()));
     }
@@ -131,7 +139,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     /** A node's listening address and name resolver. */
     private record Place(String host, int port, HostResolver names) {}
 
-    static NodeIdentity identity(int key) {
+    public static NodeIdentity identity(int key) {
         byte[] secret = new byte[32];
         secret[30] = (byte) (key >>> 8);
         secret[31] = (byte) key;
@@ -150,7 +158,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
         return new PeerAddress("127.0.0.1", transport.listenPort());
     }
 
-    DialOutcome dial(PeerNode other) {
+    public DialOutcome dial(PeerNode other) {
         return transport
                 .dial(other.address())
                 .toCompletableFuture()
@@ -159,7 +167,7 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     }
 
     /** The next event of any kind. */
-    Event next() throws InterruptedException {
+    public Event next() throws InterruptedException {
         Event event = events.poll(AWAIT_SECONDS, TimeUnit.SECONDS);
         if (event == null) {
             throw new AssertionError("nothing was told within " + AWAIT_SECONDS + " s");
@@ -167,19 +175,19 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
         return event;
     }
 
-    PeerLink nextConnected() throws InterruptedException {
+    public PeerLink nextConnected() throws InterruptedException {
         return ((Event.Connected) next()).link();
     }
 
-    Message nextMessage() throws InterruptedException {
+    public Message nextMessage() throws InterruptedException {
         return ((Event.Received) next()).message();
     }
 
-    Rejection nextDisconnected() throws InterruptedException {
+    public Rejection nextDisconnected() throws InterruptedException {
         return ((Event.Disconnected) next()).rejection();
     }
 
-    int untold() {
+    public int untold() {
         return events.size();
     }
 

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.node.peer.Message.AnnounceTransactions;
-import dev.rensa.node.peer.Message.GetHeaders;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.LocalTip;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.Message.AnnounceTransactions;
+import dev.rensa.node.peer.message.Message.GetHeaders;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;

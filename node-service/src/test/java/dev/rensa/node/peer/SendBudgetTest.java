@@ -2,6 +2,12 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.EncodedBody;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
+import dev.rensa.node.peer.message.ShortIds;
+import dev.rensa.node.peer.message.Wire;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;

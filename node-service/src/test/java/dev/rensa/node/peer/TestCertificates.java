@@ -1,5 +1,6 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.tls.PeerTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,16 +13,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Certificates that are their own authorities, made by the JDK's keytool. */
-final class TestCertificates {
+public final class TestCertificates {
 
     private static final char[] PASSWORD = "only-for-tests".toCharArray();
     private static final long KEYTOOL_SECONDS = 60;
 
     /** PEM files of one certificate and its key. */
-    record Pair(Path certificate, Path key) {
+    public record Pair(Path certificate, Path key) {
 
         /** TLS that trusts the given certificates. */
-        PeerTls trusting(boolean mutual, Pair... trusted) throws IOException {
+        public PeerTls trusting(boolean mutual, Pair... trusted) throws IOException {
             StringBuilder authorities = new StringBuilder();
             for (Pair pair : trusted) {
                 authorities.append(Files.readString(pair.certificate()));
@@ -34,7 +35,7 @@ final class TestCertificates {
 
     private TestCertificates() {}
 
-    static Pair make(Path directory, String name) throws IOException, GeneralSecurityException, InterruptedException {
+    public static Pair make(Path directory, String name) throws IOException, GeneralSecurityException, InterruptedException {
         Path store = directory.resolve(name + ".p12");
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")

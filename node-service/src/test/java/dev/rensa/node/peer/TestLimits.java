@@ -1,12 +1,12 @@
 package dev.rensa.node.peer;
 
 /** Variants of {@link PeerLimits} that only tests need. */
-final class TestLimits {
+public final class TestLimits {
 
     private TestLimits() {}
 
     /** A copy with different time limits. */
-    static PeerLimits withTimes(
+    public static PeerLimits withTimes(
             PeerLimits limits, int newHandshakeTimeoutMillis, int newPingIntervalMillis, int newSilenceMillis) {
         return new PeerLimits(
                 limits.maxPeers(),
@@ -26,7 +26,7 @@ final class TestLimits {
     }
 
     /** A copy with different memory and work limits. */
-    static PeerLimits withBudgets(
+    public static PeerLimits withBudgets(
             PeerLimits limits, int newInFlightMessages, long newInFlightBytes, long newReceiveBytes, long newSendBytes, int newWork) {
         return new PeerLimits(
                 limits.maxPeers(),

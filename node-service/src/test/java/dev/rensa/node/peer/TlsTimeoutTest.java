@@ -2,6 +2,8 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.tls.PeerTls;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import io.vertx.core.Vertx;

@@ -2,6 +2,8 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
 import io.vertx.core.Vertx;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

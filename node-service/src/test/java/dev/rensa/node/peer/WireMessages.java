@@ -1,5 +1,7 @@
 package dev.rensa.node.peer;
 
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.protocol.codec.MalformedException;
 
 /** Converts between messages and frame payloads, for tests in other packages. */

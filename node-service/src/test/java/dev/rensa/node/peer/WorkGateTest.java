@@ -2,6 +2,8 @@ package dev.rensa.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.peer.message.FrameType;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
 import java.util.List;

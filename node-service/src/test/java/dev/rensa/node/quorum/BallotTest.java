@@ -2,7 +2,7 @@ package dev.rensa.node.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 

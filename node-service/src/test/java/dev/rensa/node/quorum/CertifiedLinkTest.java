@@ -2,9 +2,10 @@ package dev.rensa.node.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.TestNetwork;
-import dev.rensa.node.peer.PeerLink;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.genesis.Retargeting;

@@ -1,7 +1,8 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.fuzz.FuzzCheck;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.quorum.Certificate;

@@ -1,6 +1,6 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;

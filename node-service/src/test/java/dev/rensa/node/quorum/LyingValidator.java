@@ -1,7 +1,7 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -3,12 +3,12 @@ package dev.rensa.node.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolLimits;
 import dev.rensa.node.mempool.MempoolListener;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;

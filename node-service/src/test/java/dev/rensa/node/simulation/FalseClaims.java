@@ -1,7 +1,7 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.ChainHead;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.work.Work;

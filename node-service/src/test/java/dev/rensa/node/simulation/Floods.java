@@ -1,10 +1,10 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.peer.EncodedBody;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.message.EncodedBody;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.state.StateBucket;

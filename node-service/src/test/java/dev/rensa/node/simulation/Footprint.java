@@ -3,7 +3,7 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.gossip.Rebuild;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.protocol.block.Block;
 import java.lang.reflect.Field;

@@ -2,8 +2,8 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.ChainHead;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.peer.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static dev.rensa.protocol.quorum.VoteKind.SKIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.gossip.ShortIdKey;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;

@@ -2,9 +2,9 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;

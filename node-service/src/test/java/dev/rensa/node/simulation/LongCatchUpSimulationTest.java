@@ -2,8 +2,8 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;

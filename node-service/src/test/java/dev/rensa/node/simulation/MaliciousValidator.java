@@ -4,7 +4,7 @@ import static dev.rensa.node.simulation.ScriptedValidator.incomplete;
 import static dev.rensa.node.simulation.ScriptedValidator.statement;
 import static dev.rensa.node.simulation.ScriptedValidator.whole;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;

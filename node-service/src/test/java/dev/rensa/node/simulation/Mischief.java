@@ -1,7 +1,7 @@
 package dev.rensa.node.simulation;
 
 import dev.rensa.node.peer.EncodedBodies;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.LyingValidator;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,8 +1,8 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.ChainChange;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerAddress;
+import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;

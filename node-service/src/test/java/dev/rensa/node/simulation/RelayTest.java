@@ -2,12 +2,12 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.ShortIdKey;
 import dev.rensa.node.peer.EncodedBodies;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;

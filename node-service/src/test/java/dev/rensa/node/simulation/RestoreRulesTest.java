@@ -2,10 +2,10 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.node.quorum.ConsensusRole;
-import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,6 +1,6 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.Timers;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 

@@ -1,13 +1,13 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.ChainHead;
-import dev.rensa.node.chain.HeaderTemplate;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.PeerInfo;
-import dev.rensa.node.peer.PeerLink;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.peer.link.PeerInfo;
+import dev.rensa.node.peer.link.PeerLink;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -2,12 +2,12 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.peer.EncodedBodies;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.PeerAddress;
-import dev.rensa.node.peer.ShortIds;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.peer.message.ShortIds;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -2,8 +2,8 @@ package dev.rensa.node.simulation;
 
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageCodec;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,9 +3,9 @@ package dev.rensa.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
-import dev.rensa.node.quorum.TrustedBlock;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;

@@ -5,8 +5,8 @@ import static dev.rensa.protocol.quorum.VoteKind.NOTARIZE;
 import static dev.rensa.protocol.quorum.VoteKind.SKIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -1,6 +1,6 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import java.util.Locale;
 
 /** Messages in few words, for the trace. A message without a case of its own appears by name. */

@@ -1,12 +1,12 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.BackgroundWork;
-import dev.rensa.node.chain.BlockOutcome;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
+import dev.rensa.node.chain.block.BlockOutcome;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.quorum.ValidatorEvents;
-import dev.rensa.node.quorum.VotingConsensus;
+import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;

@@ -3,9 +3,9 @@ package dev.rensa.node.snapshot;
 import static dev.rensa.node.chain.TestNetwork.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.BackgroundWork;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.MessageLimits;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageLimits;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.List;
 import org.junit.jupiter.api.Test;

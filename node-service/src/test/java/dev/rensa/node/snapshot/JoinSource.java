@@ -4,9 +4,9 @@ import static dev.rensa.node.chain.TestNetwork.account;
 
 import dev.rensa.node.chain.Account;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.ModelChain;
 import dev.rensa.node.chain.TestNetwork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;

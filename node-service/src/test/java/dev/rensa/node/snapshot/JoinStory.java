@@ -2,13 +2,13 @@ package dev.rensa.node.snapshot;
 
 import static dev.rensa.node.chain.TestNetwork.account;
 
-import dev.rensa.node.chain.BackgroundWork;
 import dev.rensa.node.chain.Chain;
-import dev.rensa.node.chain.InMemoryStorage;
 import dev.rensa.node.chain.LateWork;
 import dev.rensa.node.chain.StoredState;
-import dev.rensa.node.peer.Message;
-import dev.rensa.node.peer.NodeKey;
+import dev.rensa.node.chain.state.BackgroundWork;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;

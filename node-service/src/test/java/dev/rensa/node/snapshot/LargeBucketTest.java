@@ -2,7 +2,7 @@ package dev.rensa.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;

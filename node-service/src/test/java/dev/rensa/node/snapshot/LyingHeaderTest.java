@@ -3,7 +3,7 @@ package dev.rensa.node.snapshot;
 import static dev.rensa.node.chain.TestNetwork.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.peer.Message;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;

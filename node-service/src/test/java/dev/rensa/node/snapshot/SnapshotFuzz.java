@@ -1,8 +1,8 @@
 package dev.rensa.node.snapshot;
 
 import dev.rensa.node.fuzz.FuzzCheck;
-import dev.rensa.node.peer.Message;
 import dev.rensa.node.peer.WireMessages;
+import dev.rensa.node.peer.message.Message;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.state.BucketRoots;

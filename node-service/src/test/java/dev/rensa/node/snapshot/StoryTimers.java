@@ -1,6 +1,6 @@
 package dev.rensa.node.snapshot;
 
-import dev.rensa.node.peer.Timers;
+import dev.rensa.node.peer.link.Timers;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;

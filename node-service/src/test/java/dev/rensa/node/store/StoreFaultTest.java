@@ -3,9 +3,9 @@ package dev.rensa.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.node.chain.Column;
-import dev.rensa.node.chain.StorageBatch;
-import dev.rensa.node.chain.StorageException;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package dev.rensa.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.node.chain.ChainHead;
+import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;

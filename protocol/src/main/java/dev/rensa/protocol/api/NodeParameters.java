@@ -15,32 +15,32 @@ public final class NodeParameters {
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Maximum number of entries in the page", examples = "20")
-    @interface PageSize {}
+    public @interface PageSize {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Lowest height of the page; by default the newest page is returned", examples = "0")
-    @interface FirstHeight {}
+    public @interface FirstHeight {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(
             description = "Hash, canonical height, or `tip`",
             pattern = "^(tip|[0-9]{1,18}|[0-9a-fA-F]{64})$",
             examples = "tip")
-    @interface BlockName {}
+    public @interface BlockName {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "An account's address", pattern = TextFormats.ADDRESS, examples = TextFormats.EXAMPLE_ADDRESS)
-    @interface AccountAddress {}
+    public @interface AccountAddress {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Vote even if the change could stop the network", examples = "false")
-    @interface Force {}
+    public @interface Force {}
 
     @Retention(RetentionPolicy.RUNTIME)
     @Schema(
             description = "Only check the transaction and report the result; it is not added to the mempool",
             examples = "true")
-    @interface DryRun {}
+    public @interface DryRun {}
 
     /** The id of a transaction. */
     @Retention(RetentionPolicy.RUNTIME)

@@ -1,6 +1,6 @@
 package dev.rensa.service.http;
 
-import dev.rensa.protocol.api.Administrative;
+import dev.rensa.protocol.api.route.Administrative;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;

@@ -2,8 +2,8 @@ package dev.rensa.service.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.NodeEvent;
+import dev.rensa.protocol.api.route.NodeApi;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

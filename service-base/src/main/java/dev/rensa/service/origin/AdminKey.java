@@ -1,6 +1,6 @@
 package dev.rensa.service.origin;
 
-import dev.rensa.protocol.api.NodeApi;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.service.http.HttpProblem;
 import dev.rensa.service.http.ProblemException;

@@ -2,7 +2,7 @@ package dev.rensa.service.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.protocol.api.Administrative;
+import dev.rensa.protocol.api.route.Administrative;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

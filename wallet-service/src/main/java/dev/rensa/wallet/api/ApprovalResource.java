@@ -1,7 +1,11 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.wallet.api.WalletInputs.PageCursor;
-import dev.rensa.wallet.api.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.PaymentReader;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.PolicyViews;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.PolicyRefusalException;

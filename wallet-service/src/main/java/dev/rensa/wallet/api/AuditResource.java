@@ -2,8 +2,9 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.api.WalletInputs.PageCursor;
-import dev.rensa.wallet.api.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.view.AccessViews;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.ws.rs.DefaultValue;

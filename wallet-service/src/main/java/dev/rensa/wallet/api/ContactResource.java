@@ -1,12 +1,16 @@
 package dev.rensa.wallet.api;
 
-import static dev.rensa.wallet.api.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.api.request.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.api.WalletInputs.DisplayName;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.RequestReader;
+import dev.rensa.wallet.api.request.WalletInputs.DisplayName;
+import dev.rensa.wallet.api.view.KeyViews;
+import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.problem.WalletProblem;

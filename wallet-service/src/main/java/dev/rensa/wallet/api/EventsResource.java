@@ -2,6 +2,9 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.event.SseMessage;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.view.EventViews;
+import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;

@@ -2,7 +2,14 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.api.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.PaymentReader;
+import dev.rensa.wallet.api.request.RequestBodies;
+import dev.rensa.wallet.api.request.RequestReader;
+import dev.rensa.wallet.api.request.WalletInputs;
+import dev.rensa.wallet.api.request.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;

@@ -2,6 +2,8 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.PendingTransactions;

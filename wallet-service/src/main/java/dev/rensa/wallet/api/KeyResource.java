@@ -3,6 +3,8 @@ package dev.rensa.wallet.api;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.view.AccessViews;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.api.view.ReceivedViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.received.ReceivedStore;
 import io.smallrye.common.annotation.RunOnVirtualThread;

@@ -1,10 +1,13 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.Faucet;
-import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferWriter;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;

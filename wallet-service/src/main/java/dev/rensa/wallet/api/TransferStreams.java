@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.TransferFeed;

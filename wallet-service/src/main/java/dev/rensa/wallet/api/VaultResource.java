@@ -2,6 +2,8 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.view.KeyViews;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.WrongSecretException;

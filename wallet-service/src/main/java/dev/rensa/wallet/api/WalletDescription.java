@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.description.CommonErrors;
 import dev.rensa.service.description.FieldRules;
+import dev.rensa.wallet.api.caller.AccessSettings;
 import dev.rensa.wallet.transfer.NoticeType;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
 import java.util.ArrayList;

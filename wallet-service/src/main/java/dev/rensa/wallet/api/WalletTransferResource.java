@@ -1,8 +1,17 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.wallet.api.WalletInputs.PageCursor;
-import dev.rensa.wallet.api.WalletInputs.PageLimit;
-import dev.rensa.wallet.api.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.PaymentReader;
+import dev.rensa.wallet.api.request.RequestBodies;
+import dev.rensa.wallet.api.request.RequestReader;
+import dev.rensa.wallet.api.request.WalletInputs;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.request.WalletInputs.RequestKey;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.PolicyViews;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PreparedTransfer;

@@ -2,7 +2,11 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
-import dev.rensa.wallet.api.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.WebhookBodies;
+import dev.rensa.wallet.api.view.WebhookViews;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.problem.WalletProblem;

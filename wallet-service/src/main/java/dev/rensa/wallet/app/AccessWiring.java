@@ -3,7 +3,7 @@ package dev.rensa.wallet.app;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.KeyRing;
-import dev.rensa.wallet.api.AccessSettings;
+import dev.rensa.wallet.api.caller.AccessSettings;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;

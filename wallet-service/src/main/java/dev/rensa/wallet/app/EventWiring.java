@@ -1,9 +1,9 @@
 package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.wallet.api.Presenter;
 import dev.rensa.wallet.api.TransferStreams;
-import dev.rensa.wallet.api.WebhookBodies;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.WebhookBodies;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.webhook.Dispatcher;

@@ -1,8 +1,8 @@
 package dev.rensa.wallet.app;
 
 import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.transfer.Tracker;
-import dev.rensa.wallet.transfer.TransferWriter;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.eclipse.microprofile.health.HealthCheck;

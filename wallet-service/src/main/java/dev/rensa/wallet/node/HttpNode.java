@@ -2,8 +2,8 @@ package dev.rensa.wallet.node;
 
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;

@@ -6,7 +6,7 @@ import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
-import dev.rensa.wallet.transfer.WriterReplies;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;

@@ -14,7 +14,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Quota;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
-import dev.rensa.wallet.transfer.WriterTimeoutException;
+import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

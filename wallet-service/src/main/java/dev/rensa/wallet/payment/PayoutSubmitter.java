@@ -5,7 +5,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.PayoutRequest;
-import dev.rensa.wallet.transfer.Payouts;
+import dev.rensa.wallet.transfer.writer.Payouts;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 

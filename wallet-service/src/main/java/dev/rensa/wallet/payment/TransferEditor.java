@@ -9,8 +9,8 @@ import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferReplacements;
-import dev.rensa.wallet.transfer.WriterReplies;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 

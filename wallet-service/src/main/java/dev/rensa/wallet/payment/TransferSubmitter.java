@@ -9,7 +9,7 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
-import dev.rensa.wallet.transfer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import java.util.List;
 public record Divergence(NoticeType type, BlockHash network, FollowedBlock block, String detail, long atMillis) {
 
     /** The chain has transactions of paying accounts that the database does not know. */
-    static Divergence ahead(BlockHash network, Block first, List<Transaction> unknown, long now) {
+    public static Divergence ahead(BlockHash network, Block first, List<Transaction> unknown, long now) {
         return new Divergence(
                 NoticeType.CHAIN_AHEAD,
                 network,
@@ -28,7 +28,7 @@ public record Divergence(NoticeType type, BlockHash network, FollowedBlock block
     }
 
     /** The chain lost blocks that the wallet had called final. */
-    static Divergence behind(BlockHash network, long fork, FollowedBlock lostTip, long now) {
+    public static Divergence behind(BlockHash network, long fork, FollowedBlock lostTip, long now) {
         return new Divergence(
                 NoticeType.CHAIN_BEHIND,
                 network,

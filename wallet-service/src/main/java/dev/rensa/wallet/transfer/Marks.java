@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  * Derives the mark of a request, which is the auxiliary randomness of its signatures (BIP-340). A repeated request has
  * the same mark, also if the database has forgotten it. The derivation must never change.
  */
-final class Marks {
+public final class Marks {
 
     private static final String TAG = "rensa/request";
 
     private Marks() {}
 
     /** The mark of a request. Without an idempotency key a request cannot be repeated, and its id identifies it. */
-    static Hash of(WalletId wallet, @Nullable String idempotencyKey, TransferId id) {
+    public static Hash of(WalletId wallet, @Nullable String idempotencyKey, TransferId id) {
         return idempotencyKey == null ? hash(wallet, "id", id.value()) : hash(wallet, "key", idempotencyKey);
     }
 
     /** The mark of a payout's line, counted from 0. */
-    static Hash ofLine(WalletId wallet, String idempotencyKey, int line) {
+    public static Hash ofLine(WalletId wallet, String idempotencyKey, int line) {
         return hash(wallet, "line " + line, idempotencyKey);
     }
 

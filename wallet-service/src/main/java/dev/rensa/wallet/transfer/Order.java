@@ -41,7 +41,7 @@ public record Order(PublicKey recipient, Amount amount, Amount fee, long validUn
     }
 
     /** The unsigned transaction that pays this order. */
-    TransferBody toBody(int networkId, PublicKey sender, long nonce) {
+    public TransferBody toBody(int networkId, PublicKey sender, long nonce) {
         return new TransferBody(networkId, sender, nonce, recipient, amount, fee, validUntil, memo);
     }
 
@@ -53,7 +53,7 @@ public record Order(PublicKey recipient, Amount amount, Amount fee, long validUn
     }
 
     /** A payment that only uses up a nonce, to fill a gap or to cancel a transfer. */
-    static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
+    public static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
         return of(account, Amount.ofMon(1)).withFee(fee).withValidUntil(validUntil);
     }
 }

@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
 public record Reconciliation(
         int heldTransfers, long missingBlocks, @Nullable DivergenceNotice last) {
 
-    static final Reconciliation NONE = new Reconciliation(0, 0, null);
+    public static final Reconciliation NONE = new Reconciliation(0, 0, null);
 }

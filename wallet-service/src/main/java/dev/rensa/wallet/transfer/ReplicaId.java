@@ -5,7 +5,7 @@ import java.util.UUID;
 /** Identifies a process for the duration of one lease. A process that loses its lease rejoins with a new id. */
 public record ReplicaId(String value) {
 
-    static ReplicaId fresh() {
+    public static ReplicaId fresh() {
         return new ReplicaId(UUID.randomUUID().toString());
     }
 

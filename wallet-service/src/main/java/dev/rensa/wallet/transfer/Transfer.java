@@ -117,12 +117,12 @@ public record Transfer(
     }
 
     /** Creates a transfer from a request. */
-    static Transfer requested(TransferId id, TransferRequest request, String kind, long now) {
+    public static Transfer requested(TransferId id, TransferRequest request, String kind, long now) {
         return requested(id, request, Marks.of(request.from().wallet(), request.idempotencyKey(), id), kind, now);
     }
 
     /** The same with a mark that does not follow from the request alone. */
-    static Transfer requested(TransferId id, TransferRequest request, Hash mark, String kind, long now) {
+    public static Transfer requested(TransferId id, TransferRequest request, Hash mark, String kind, long now) {
         Account from = request.from();
         return requested(
                 id,
@@ -146,38 +146,38 @@ public record Transfer(
     }
 
     /** Waiting for a nonce, and not held. */
-    Transfer released(long now) {
+    public Transfer released(long now) {
         return unmined(status.next(TransferState.REQUESTED, now), Signing.unsigned(null, transactions()));
     }
 
-    Transfer reserved(long nonce, long now) {
+    public Transfer reserved(long nonce, long now) {
         return unmined(status.next(TransferState.RESERVED, now), Signing.unsigned(nonce, signing.former()));
     }
 
     /** Signed, for the first time or with another transaction in the place of the current one. */
-    Transfer signed(Transaction signed, long now) {
+    public Transfer signed(Transaction signed, long now) {
         return unmined(status.next(TransferState.SIGNED, now), signing.with(signed));
     }
 
-    Transfer submitted(long now) {
+    public Transfer submitted(long now) {
         return unmined(status.next(TransferState.SUBMITTED, now), signing);
     }
 
-    Transfer mined(Transaction mined, long height, BlockHash block, long now) {
+    public Transfer mined(Transaction mined, long height, BlockHash block, long now) {
         Status next = status.next(TransferState.MINED, now);
         return new Transfer(id, payer, request, next, signing.with(mined), new FollowedBlock(height, block));
     }
 
-    Transfer settled(long now) {
+    public Transfer settled(long now) {
         return with(status.next(TransferState.FINAL, now));
     }
 
-    Transfer ended(TransferState end, String code, String detail, long now) {
+    public Transfer ended(TransferState end, String code, String detail, long now) {
         return unmined(status.next(end, new Reason(code, detail), now), signing);
     }
 
     /** Keeps the state and records the reason. */
-    Transfer waiting(String code, String detail, long now) {
+    public Transfer waiting(String code, String detail, long now) {
         return with(status.next(state(), new Reason(code, detail), now));
     }
 
@@ -238,7 +238,7 @@ public record Transfer(
     }
 
     /** All its transactions, the current one first. */
-    List<Transaction> transactions() {
+    public List<Transaction> transactions() {
         List<Transaction> all = new ArrayList<>();
         if (signing.transaction() != null) {
             all.add(signing.transaction());
@@ -266,7 +266,7 @@ public record Transfer(
     }
 
     /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */
-    long validUntil() {
+    public long validUntil() {
         long last = order().validUntil();
         for (Transaction each : transactions()) {
             last = last == 0 || each.validUntil() == 0 ? 0 : Math.max(last, each.validUntil());
@@ -275,7 +275,7 @@ public record Transfer(
     }
 
     /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */
-    boolean isPaidBy(Transaction candidate) {
+    public boolean isPaidBy(Transaction candidate) {
         return order().isPaidBy(candidate);
     }
 
@@ -283,7 +283,7 @@ public record Transfer(
         return signing.transaction() != null && !isPaidBy(signing.transaction());
     }
 
-    boolean isGapFiller() {
+    public boolean isGapFiller() {
         return request.kind().equals(GAP_FILLER);
     }
 

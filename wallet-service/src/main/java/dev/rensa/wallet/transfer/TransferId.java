@@ -21,18 +21,18 @@ public record TransferId(String value) implements Comparable<TransferId> {
     }
 
     /** Generates ids. Not thread-safe. */
-    static final class Source {
+    public static final class Source {
         private static final int COUNTER_BITS = 16;
 
         private final SecureRandom random;
         private long last;
 
-        Source(SecureRandom random) {
+        public Source(SecureRandom random) {
             this.random = random;
         }
 
         /** Returns an id greater than all previous ones, even if the clock stops or goes back. */
-        TransferId next(long nowMillis) {
+        public TransferId next(long nowMillis) {
             last = Math.max(last + 1, nowMillis << COUNTER_BITS);
             HexFormat hex = HexFormat.of();
             return new TransferId(hex.toHexDigits(last) + hex.toHexDigits(random.nextLong()));

@@ -34,13 +34,13 @@ public final class TransferRefusedException extends RuntimeException {
 
     private final String code;
 
-    TransferRefusedException(String code, String message) {
+    public TransferRefusedException(String code, String message) {
         super(message);
         this.code = code;
     }
 
     /** The answer depends on transactions that the wallet has not examined yet. */
-    static TransferRefusedException reconciling() {
+    public static TransferRefusedException reconciling() {
         return new TransferRefusedException(
                 BUSY,
                 "the wallet is comparing this account with the chain, which may have paid this request already: "

@@ -35,7 +35,7 @@ public record Transition(
     }
 
     /** Creates a step without an approval. Only the first step of an approved transfer has one. */
-    Transition(Transfer after, String actor, String cause, @Nullable Transaction superseded) {
+    public Transition(Transfer after, String actor, String cause, @Nullable Transaction superseded) {
         this(after, actor, cause, superseded, null);
     }
 }

@@ -2,7 +2,7 @@ package dev.rensa.wallet.web;
 
 import dev.rensa.service.page.Messages;
 import dev.rensa.service.page.PagePreferences;
-import dev.rensa.wallet.api.AccessSettings;
+import dev.rensa.wallet.api.caller.AccessSettings;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.EngineBuilder;
 import io.quarkus.qute.TemplateInstance;

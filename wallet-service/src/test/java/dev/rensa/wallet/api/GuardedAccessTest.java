@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
-class GuardedAccessTest {
+public class GuardedAccessTest {
 
     private static final String KEY = "X-Rensa-Api-Key";
     private static final String ADMIN_KEY = GuardedSettings.ADMIN_KEY;

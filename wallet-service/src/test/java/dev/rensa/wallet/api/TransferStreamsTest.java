@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.Order;

@@ -15,7 +15,7 @@ import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
-import dev.rensa.wallet.transfer.WriterReplies;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

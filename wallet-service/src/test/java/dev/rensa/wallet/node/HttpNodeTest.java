@@ -3,8 +3,8 @@ package dev.rensa.wallet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rensa.protocol.api.NodeApi;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeUnavailableException;

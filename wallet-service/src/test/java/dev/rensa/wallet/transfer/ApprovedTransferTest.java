@@ -14,6 +14,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

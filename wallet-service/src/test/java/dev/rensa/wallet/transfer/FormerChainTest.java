@@ -15,6 +15,8 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.transfer.writer.Payouts;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -11,6 +11,8 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.writer.Payouts;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.ScriptedNode;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -16,6 +16,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

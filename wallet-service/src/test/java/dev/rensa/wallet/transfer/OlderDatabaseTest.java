@@ -17,6 +17,7 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.store.JdbcApprovalStore;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

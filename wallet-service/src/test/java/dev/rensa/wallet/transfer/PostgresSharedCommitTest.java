@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.transfer.writer.SharedCommitTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 class PostgresSharedCommitTest extends SharedCommitTest {
 
     @Override
-    TestDatabase database(Path home) {
+    public TestDatabase database(Path home) {
         return TestDatabase.postgresql();
     }
 }

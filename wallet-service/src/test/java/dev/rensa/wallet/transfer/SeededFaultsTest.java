@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,0 +1,155 @@
+package dev.rensa.explorer.api.query;
+
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.view.ChainViews;
+import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.explorer.observe.NodeDirectory;
+import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.explorer.observe.ObservedNode;
+import dev.rensa.protocol.api.ExplanationView;
+import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.api.FinalityView;
+import dev.rensa.protocol.api.MempoolPage;
+import dev.rensa.protocol.api.SubmissionView;
+import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.receipt.ReceiptDocument;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.NodeUnavailableException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Requests that only a node can answer. They go to a few nodes, best chain first, until one knows. */
+@ApplicationScoped
+public class NodeQueries {
+
+    /** Maximum number of nodes that one request asks: a caller must not make the explorer ask a whole network. */
+    private static final int MAX_ASKED = 4;
+
+    /** Transactions of a mempool that are shown. */
+    private static final int MEMPOOL_PAGE = 100;
+
+    /** The maximum page size of a node. */
+    private static final int LONG_MEMPOOL_PAGE = 1_000;
+
+    private final NodeDirectory directory;
+
+    NodeQueries(NodeDirectory directory) {
+        this.directory = directory;
+    }
+
+    Optional<Block> block(BlockHash hash) {
+        return firstAnswer(client ->
+                        client.block(hash).filter(block -> block.hash().equals(hash)))
+                .map(Answer::value);
+    }
+
+    Optional<TransactionView> transaction(TransactionId id) {
+        return firstAnswer(client -> client.transaction(id)).map(Answer::value);
+    }
+
+    /** Returns how a block became final. Prefers a node that has the votes. */
+    Optional<FinalityView> finality(BlockHash hash) {
+        List<FinalityView> withoutVotes = new ArrayList<>();
+        return firstAnswer(client -> {
+                    Optional<FinalityView> told = client.finality(hash);
+                    told.filter(view -> view.voters().isEmpty()).ifPresent(withoutVotes::add);
+                    return told.filter(view -> !view.voters().isEmpty());
+                })
+                .map(Answer::value)
+                .or(() -> withoutVotes.stream().findFirst());
+    }
+
+    Optional<ReceiptDocument> receipt(TransactionId id) {
+        return firstAnswer(client -> client.receipt(id)).map(Answer::value);
+    }
+
+    /** The head of the best node's mempool. */
+    Optional<Answer<MempoolPage>> mempool() {
+        return firstAnswer(client -> Optional.of(client.mempool("fee", MEMPOOL_PAGE)));
+    }
+
+    /** The first 1,000 that wait at the best node. */
+    public List<TransactionInfo> waiting(String order) {
+        return transactions(require(client -> client.mempool(order, LONG_MEMPOOL_PAGE)));
+    }
+
+    /** The 1,000 waiting transactions with the highest fees; none if no node answers. */
+    List<TransactionInfo> waitingIfKnown() {
+        return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
+                .flatMap(answer -> answer.value().transactions().stream())
+                .map(ChainViews::told)
+                .toList();
+    }
+
+    /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
+    public List<TransactionInfo> waitingOf(String address) {
+        List<TransactionInfo> sent = transactions(require(client -> client.mempoolOf(address)));
+        return Stream.concat(
+                        sent.stream(),
+                        waitingIfKnown().stream()
+                                .filter(waiting ->
+                                        address.equals(waiting.recipient()) && !address.equals(waiting.sender())))
+                .toList();
+    }
+
+    private static List<TransactionInfo> transactions(MempoolPage page) {
+        return page.transactions().stream().map(ChainViews::told).toList();
+    }
+
+    public FeesView fees() {
+        return require(ObservedNode::fees);
+    }
+
+    /** What some nodes say of a transaction; those that do not answer are left out. */
+    List<Answer<ExplanationView>> explanations(TransactionId id) {
+        return answers(client -> Optional.of(client.explain(id))).toList();
+    }
+
+    /** Hands a transaction to the first node that answers. */
+    public SubmissionView submit(Transaction transaction) {
+        // The same bytes may be given to another node, because a transaction is mined only once.
+        return require(client -> {
+            try {
+                return client.submit(transaction);
+            } catch (NodeRefusalException e) {
+                throw new ProblemException(e.problem());
+            }
+        });
+    }
+
+    private <T> T require(Function<ObservedNode, T> request) {
+        return firstAnswer(client -> Optional.of(request.apply(client)))
+                .map(Answer::value)
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS,
+                        "This call needs a node, and no node can be reached; /api/nodes says why."));
+    }
+
+    private <T> Optional<Answer<T>> firstAnswer(Function<ObservedNode, Optional<T>> request) {
+        return answers(request).findFirst();
+    }
+
+    /** Calls each node only when the stream needs its answer. */
+    private <T> Stream<Answer<T>> answers(Function<ObservedNode, Optional<T>> request) {
+        return directory.bestFirst().stream().limit(MAX_ASKED).flatMap(node -> {
+            try {
+                return directory.client(node).flatMap(request).map(value -> new Answer<>(node, value)).stream();
+            } catch (NodeUnavailableException e) {
+                // The node's follower detects and reports the failure.
+                return Stream.empty();
+            }
+        });
+    }
+
+    /** An answer and who gave it. */
+    record Answer<T>(NodeView node, T value) {}
+}

@@ -1,0 +1,192 @@
+package dev.rensa.explorer.api.query;
+
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.view.SearchInfo;
+import dev.rensa.explorer.api.view.SearchInfo.Match;
+import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.observe.NodeDirectory;
+import dev.rensa.explorer.passport.PassportCache;
+import dev.rensa.explorer.tree.TreeTracker;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.http.ProblemException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what a person pasted or typed: a height, a hash or its beginning, a transaction id, an address or its beginning, a
+ * label, a node.
+ */
+@ApplicationScoped
+public class Search {
+
+    /** Matches of one search; a prefix that finds more is too short to mean one of them. */
+    private static final int MAX_RESULTS = 20;
+
+    /** Longest query: an address has 90 characters at most, and people paste blanks around it. */
+    static final int MAX_QUERY_CHARACTERS = 200;
+
+    /** Minimum length of a hexadecimal prefix. Shorter prefixes match too much. */
+    private static final int MIN_PREFIX_DIGITS = 4;
+
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]{" + MIN_PREFIX_DIGITS + ",64}");
+
+    /** Rows that are read to find the one whose end matches too. */
+    private static final int MAX_CANDIDATES = 1_000;
+
+    /** Characters of an address after the network's prefix. */
+    private static final int ADDRESS_CHARACTERS = 60;
+
+    private static final int HASH_DIGITS = 64;
+
+    private final ChainQueries queries;
+    private final NodeDirectory directory;
+    private final ChainReader chain;
+    private final Labels labels;
+    private final AddressNames names;
+    private final TreeTracker tree;
+    private final PassportCache passports;
+    private final NodeQueries nodes;
+
+    Search(
+            ChainQueries queries,
+            NodeDirectory directory,
+            ChainReader chain,
+            Labels labels,
+            AddressNames names,
+            TreeTracker tree,
+            PassportCache passports,
+            NodeQueries nodes) {
+        this.queries = queries;
+        this.directory = directory;
+        this.chain = chain;
+        this.labels = labels;
+        this.names = names;
+        this.tree = tree;
+        this.passports = passports;
+        this.nodes = nodes;
+    }
+
+    /** Everything that the query may mean; an empty list if nothing fits. */
+    public SearchInfo search(@Nullable String typed) {
+        String query = typed == null ? "" : typed.strip();
+        if (query.isEmpty()) {
+            throw new ProblemException(
+                    ExplorerProblem.EMPTY_QUERY,
+                    "The query is missing: set ?q= to a height, a hash, an id, an address or a node's name.");
+        }
+        if (query.length() > MAX_QUERY_CHARACTERS) {
+            throw new ProblemException(
+                    ExplorerProblem.QUERY_TOO_LONG,
+                    "A query has at most " + MAX_QUERY_CHARACTERS + " characters, this one has " + query.length()
+                            + ".");
+        }
+        String prefix = chain.cursor().genesis().addressPrefix();
+        SearchTerm term = SearchTerm.of(query);
+        List<Match> matches = new ArrayList<>();
+        term.height()
+                .flatMap(queries::blockAt)
+                .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
+        Map<String, String> named = names.now();
+        Optional<String> fault = addressFault(term, prefix);
+        (fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet()))
+                .forEach(address -> matches.add(account(address, named.getOrDefault(address, address))));
+        if (HEX.matcher(term.head()).matches()) {
+            blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
+            transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
+        }
+        labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
+        findNodes(term, matches);
+        new TreeMap<>(named).forEach((address, name) -> {
+            if (term.occursIn(name)) {
+                matches.add(account(address, name));
+            }
+        });
+        // One character may be missing from an address that was meant to be complete.
+        boolean mistyped = matches.isEmpty()
+                && term.head().startsWith(prefix + "1")
+                && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
+        return new SearchInfo(
+                query, matches.stream().distinct().limit(MAX_RESULTS).toList(), mistyped ? fault.orElse(null) : null);
+    }
+
+    private static Optional<String> addressFault(SearchTerm term, String prefix) {
+        try {
+            Address.parse(term.head(), prefix);
+            return Optional.empty();
+        } catch (InvalidAddressException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Stream<String> addresses(SearchTerm term, String prefix, Set<String> named) {
+        return AddressPrefix.parse(term.head(), prefix).stream().flatMap(range -> {
+            List<String> known = Stream.concat(
+                            named.stream(),
+                            queries.accountsBetween(range.lowest(), range.highest(), candidates(term)).stream()
+                                    .map(key -> new Address(prefix, key).toString()))
+                    .filter(term::matches)
+                    .toList();
+            return known.isEmpty() && !term.tail().isEmpty()
+                    ? nodes.waitingIfKnown().stream()
+                            .map(TransactionInfo::recipient)
+                            .filter(term::matches)
+                    : known.stream();
+        });
+    }
+
+    /** Blocks of the best chain, then recent ones of all branches. */
+    private Stream<Match> blocks(SearchTerm term) {
+        return Stream.concat(
+                queries.blocksByPrefix(term.head(), candidates(term)).stream()
+                        .map(block -> block(block.hash().toHex(), block.height())),
+                tree.snapshot().blocks().stream()
+                        .map(block -> block(block.hash().toHex(), block.height())));
+    }
+
+    /** Mined transactions, then those that wait or were undone. */
+    private List<String> transactions(SearchTerm term) {
+        List<String> known = Stream.concat(
+                        queries.transactionsByPrefix(term.head(), candidates(term)).stream(),
+                        passports.newestIds().stream())
+                .map(TransactionId::toHex)
+                .filter(term::matches)
+                .toList();
+        boolean onANode = known.isEmpty()
+                && term.head().length() == HASH_DIGITS
+                && nodes.transaction(TransactionId.fromHex(term.head())).isPresent();
+        return onANode ? List.of(term.head()) : known;
+    }
+
+    private static int candidates(SearchTerm term) {
+        return term.tail().isEmpty() ? MAX_RESULTS : MAX_CANDIDATES;
+    }
+
+    private void findNodes(SearchTerm term, List<Match> matches) {
+        directory.views().stream().flatMap(view -> view.report().stream()).forEach(report -> {
+            String name = report.status().name();
+            String key = report.status().nodeKey();
+            if (term.occursIn(name) || (term.head().length() >= MIN_PREFIX_DIGITS && term.matches(key))) {
+                matches.add(new Match("node", key, name, "/#node-" + key));
+            }
+        });
+    }
+
+    private static Match account(String address, String label) {
+        return new Match("account", address, label, "/address/" + address);
+    }
+
+    private static Match block(String hash, long height) {
+        return new Match("block", hash, "#" + height, "/block/" + hash);
+    }
+}

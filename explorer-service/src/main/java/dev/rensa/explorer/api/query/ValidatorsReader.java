@@ -1,0 +1,110 @@
+package dev.rensa.explorer.api.query;
+
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.query.NodeNames.Names;
+import dev.rensa.explorer.api.view.ValidatorsInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.BallotInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.EvidenceInfo;
+import dev.rensa.explorer.api.view.ValidatorsInfo.NodeProblem;
+import dev.rensa.explorer.api.view.ValidatorsInfo.ValidatorInfo;
+import dev.rensa.explorer.observe.NodeDirectory;
+import dev.rensa.explorer.observe.NodeView;
+import dev.rensa.explorer.quorum.CommonView;
+import dev.rensa.explorer.quorum.ValidatorReports;
+import dev.rensa.protocol.api.ValidatorsView;
+import dev.rensa.protocol.api.ValidatorsView.BallotView;
+import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
+import dev.rensa.service.http.ProblemException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The validators, for the API and the pages. */
+@ApplicationScoped
+public class ValidatorsReader {
+
+    private final ValidatorReports book;
+    private final NodeDirectory directory;
+    private final NodeNames names;
+    private final ChainReader chain;
+
+    ValidatorsReader(ValidatorReports book, NodeDirectory directory, NodeNames names, ChainReader chain) {
+        this.book = book;
+        this.directory = directory;
+        this.names = names;
+        this.chain = chain;
+    }
+
+    /** The validators; a problem where blocks are mined, and while no node says anything. */
+    public ValidatorsInfo validators() {
+        chain.requireQuorum();
+        return common().map(this::info)
+                .orElseThrow(() -> new ProblemException(
+                        ExplorerProblem.NO_NODE_ANSWERS,
+                        "No reachable node reports its validators; /api/nodes says why."));
+    }
+
+    /** The validators; empty where blocks are mined, and while no node says anything. */
+    public Optional<ValidatorsInfo> ifKnown() {
+        return common().map(this::info);
+    }
+
+    /** Why no block becomes final; empty if all is well, and where blocks are mined. */
+    public Optional<NodeProblem> standstill() {
+        return common().filter(CommonView::isStandstill)
+                .flatMap(view -> problems(view, names.now()).stream().findFirst());
+    }
+
+    private Optional<CommonView> common() {
+        Map<String, ValidatorsView> said = new LinkedHashMap<>();
+        for (NodeView node : directory.reachable()) {
+            book.of(node.identity()).ifPresent(view -> said.put(node.identity(), view));
+        }
+        return CommonView.of(said);
+    }
+
+    private ValidatorsInfo info(CommonView view) {
+        Names known = names.now();
+        ValidatorsView newest = view.newest();
+        return new ValidatorsInfo(
+                newest.epoch(),
+                newest.quorum(),
+                newest.tolerated(),
+                newest.slot(),
+                newest.finalHeight(),
+                newest.blocks(),
+                view.isStandstill(),
+                problems(view, known),
+                newest.validators().stream()
+                        .map(validator -> info(validator, view.about(validator.nodeKey()), known))
+                        .toList(),
+                view.accusations().stream()
+                        .map(accusation -> new EvidenceInfo(
+                                known.of(accusation.evidence().validator()),
+                                accusation.evidence().slot(),
+                                accusation.evidence().votes(),
+                                known.of(accusation.nodes())))
+                        .toList());
+    }
+
+    /** Each node counts the votes that reached it first, so the highest count is the fairest. */
+    private static ValidatorInfo info(ValidatorView newest, List<ValidatorView> said, Names known) {
+        BallotView ballot = newest.ballot();
+        return new ValidatorInfo(
+                known.of(newest.nodeKey()),
+                (int) said.stream().filter(ValidatorView::connected).count(),
+                said.size(),
+                newest.proposed(),
+                newest.missed(),
+                said.stream().mapToLong(ValidatorView::voted).max().orElse(0),
+                ballot == null ? null : new BallotInfo(ballot.action(), known.of(ballot.nodeKey())));
+    }
+
+    private static List<NodeProblem> problems(CommonView view, Names known) {
+        return view.troubles().stream()
+                .map(trouble -> new NodeProblem(known.of(trouble.nodeKey()), trouble.problem()))
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/// Runs the miner on a thread of its own.
+@NullMarked
+package dev.rensa.node.app.miner;
+
+import org.jspecify.annotations.NullMarked;

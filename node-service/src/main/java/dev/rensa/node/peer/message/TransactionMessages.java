@@ -1,0 +1,65 @@
+package dev.rensa.node.peer.message;
+
+import dev.rensa.node.peer.message.Message.AnnounceTransactions;
+import dev.rensa.node.peer.message.Message.GetTransactions;
+import dev.rensa.node.peer.message.Message.Transactions;
+import dev.rensa.node.peer.message.Message.TransactionsGone;
+import dev.rensa.node.peer.message.Message.WantRelay;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.List;
+import java.util.function.Function;
+
+/** The bodies of the messages that relay transactions (docs/protocol-peers.md §3). */
+final class TransactionMessages {
+
+    static final BodyCodec<AnnounceTransactions> ANNOUNCEMENT =
+            ofIds(AnnounceTransactions.class, AnnounceTransactions::ids, AnnounceTransactions::new);
+
+    static final BodyCodec<GetTransactions> REQUEST =
+            ofIds(GetTransactions.class, GetTransactions::ids, GetTransactions::new);
+
+    static final BodyCodec<TransactionsGone> GONE =
+            ofIds(TransactionsGone.class, TransactionsGone::ids, TransactionsGone::new);
+
+    static final BodyCodec<Transactions> ANSWER = new BodyCodec<>(
+            Transactions.class,
+            (writer, message) -> writer.writeList(
+                    BodyCodec.within(MessageLimits.MAX_TRANSACTIONS, message.transactions()),
+                    (w, transaction) -> transaction.write(w)),
+            reader -> new Transactions(
+                    reader.readList(MessageLimits.MAX_TRANSACTIONS, Transaction.MIN_BYTES, Transaction::read)),
+            message -> sizeOf(message.transactions()));
+
+    static final BodyCodec<WantRelay> WANT_RELAY = new BodyCodec<>(
+            WantRelay.class,
+            (writer, message) -> writer.writeU8(message.wanted() ? 1 : 0),
+            reader -> new WantRelay(readFlag(reader)),
+            _ -> Byte.BYTES);
+
+    private TransactionMessages() {}
+
+    private static <M extends Message> BodyCodec<M> ofIds(
+            Class<M> message, Function<M, ShortIds> ids, Function<ShortIds, M> constructor) {
+        return new BodyCodec<>(
+                message,
+                (writer, body) -> ids.apply(body).write(writer, MessageLimits.MAX_TRANSACTIONS),
+                reader -> constructor.apply(ShortIds.read(reader, MessageLimits.MAX_TRANSACTIONS)),
+                body -> ids.apply(body).size() * ShortIds.BYTES);
+    }
+
+    /** The total encoded size of these transactions in bytes. */
+    static int sizeOf(List<Transaction> transactions) {
+        return transactions.stream().mapToInt(Transaction::size).sum();
+    }
+
+    private static boolean readFlag(ByteReader reader) {
+        int flag = reader.readU8();
+        if (flag > 1) {
+            throw new MalformedException(RejectionReason.NOT_CANONICAL, "a flag must be 0 or 1, not " + flag);
+        }
+        return flag == 1;
+    }
+}

@@ -1,0 +1,5 @@
+/// The messages between nodes, their encodings and their frames (docs/protocol-peers.md). No sockets.
+@NullMarked
+package dev.rensa.node.peer.message;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package dev.rensa.node.quorum.finality;
+
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.quorum.Proposal;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A block that the operator knows to be final. The keys of former validators can sign another chain from block 0, but
+ * not one that contains this block.
+ *
+ * <p>A ledger that was restored up to this block continues far above the slots of the lost history (docs/protocol.md
+ * §11, "Restoring a ledger"). So no validator signs twice for a slot, and no lost vote or certificate counts again.
+ *
+ * @param slot the ledger continues after this slot; 0 if it was not restored at this block
+ */
+public record TrustedBlock(long height, BlockHash hash, long slot) {
+
+    /** The slot of a restore is its time in microseconds. No network decides slots that fast. */
+    private static final long SLOTS_PER_SECOND = 1_000_000;
+
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,18}):([0-9a-fA-F]{64})(?::([0-9]{1,18}))?");
+
+    public TrustedBlock(long height, BlockHash hash) {
+        this(height, hash, 0);
+    }
+
+    /** The last block of a backup that is restored at this time. */
+    public static TrustedBlock restoredAt(BlockHeader last, Instant now) {
+        return new TrustedBlock(last.height(), last.hash(), now.getEpochSecond() * SLOTS_PER_SECOND);
+    }
+
+    /** Whether only a restore can lie between two slots. So many skipped slots would take years. */
+    public static boolean isRestoreBetween(long earlierSlot, long laterSlot) {
+        return laterSlot - earlierSlot >= SLOTS_PER_SECOND / 2;
+    }
+
+    /** Reads {@code HEIGHT:HASH} or {@code HEIGHT:HASH:SLOT}; empty for any other text. */
+    public static Optional<TrustedBlock> parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        return parts.matches()
+                ? Optional.of(new TrustedBlock(
+                        Long.parseLong(parts.group(1)),
+                        BlockHash.fromHex(parts.group(2).toLowerCase(Locale.ROOT)),
+                        parts.group(3) == null ? 0 : Long.parseLong(parts.group(3))))
+                : Optional.empty();
+    }
+
+    /** Whether a block cannot be on the same chain. */
+    public boolean excludes(long otherHeight, BlockHash otherHash) {
+        return otherHeight == height && !otherHash.equals(hash);
+    }
+
+    /** Whether a block belongs to the history that the restore has given up. */
+    public boolean abandons(BlockHeader header) {
+        return header.height() > height && Proposal.of(header).slot() <= slot;
+    }
+
+    /** The text that {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return height + ":" + hash.toHex() + (slot == 0 ? "" : ":" + slot);
+    }
+}

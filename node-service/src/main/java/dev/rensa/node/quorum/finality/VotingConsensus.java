@@ -1,0 +1,299 @@
+package dev.rensa.node.quorum.finality;
+
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.quorum.Certificate;
+import dev.rensa.protocol.quorum.Proposal;
+import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * R-Q3: accepts headers that a quorum of validators has finalized, and no others. The chain of such a network therefore
+ * has no forks. The certificates must be {@link #offer offered} before the headers. Readers may call {@link #state} and
+ * {@link #certificate} from any thread.
+ */
+public final class VotingConsensus extends FinalHeaderRules {
+
+    /** Most certificates for one response with headers. They fit into one message, also with the most validators. */
+    public static final int MAX_PROOFS = 128;
+
+    private static final byte[] STATE_KEY = "quorum-state".getBytes(StandardCharsets.US_ASCII);
+    private static final int CERTIFICATE_PREFIX = 'c';
+    private static final byte[] EPOCHS_KEY = "quorum-epochs".getBytes(StandardCharsets.US_ASCII);
+
+    private final Genesis genesis;
+    private final BlockHash networkHash;
+    private final ChainStorage storage;
+    private volatile EpochState state;
+    private EpochState next;
+    private volatile Epochs epochs;
+    private Epochs nextEpochs;
+
+    private volatile Optional<TrustedBlock> trusted = Optional.empty();
+
+    /** By block; replaced with each offer. */
+    private Map<BlockHash, Certificate> offered = Map.of();
+
+    /**
+     * Reads where the stored headers end, or begins with the validators of the genesis.
+     *
+     * @param genesis a genesis with validators
+     */
+    public VotingConsensus(Genesis genesis, BlockHash networkHash, ChainStorage storage) {
+        this.genesis = genesis;
+        this.networkHash = networkHash;
+        this.storage = storage;
+        Validators first = genesis.quorum().orElseThrow().validators();
+        byte[] stored = storage.get(Column.META, STATE_KEY);
+        this.state =
+                stored == null ? EpochState.begin(networkHash, first) : ByteReader.decodeAll(stored, EpochState::read);
+        this.next = state;
+        byte[] ends = storage.get(Column.META, EPOCHS_KEY);
+        this.epochs = ends == null ? new Epochs(first, List.of()) : Epochs.of(first, ends);
+        this.nextEpochs = epochs;
+    }
+
+    /**
+     * Accepts only a chain with this block from now on. No header is stored before it is known to lead there. Call it
+     * before the node votes.
+     */
+    public void trust(TrustedBlock block) {
+        trusted = Optional.of(block);
+        EpochState resumed = resumed(state);
+        if (!resumed.equals(state)) {
+            storage.commit(new StorageBatch().put(Column.META, STATE_KEY, resumed.toBytes()));
+            state = resumed;
+        }
+    }
+
+    /** Whether the ledger was restored up to this block. */
+    public boolean isRestoredAt(BlockHash block) {
+        return trusted.filter(it -> it.slot() > 0 && it.hash().equals(block)).isPresent();
+    }
+
+    /** Ends all slots of the lost history, if the ledger was restored up to the block of this state. */
+    private EpochState resumed(EpochState reached) {
+        return isRestoredAt(reached.tip())
+                ? reached.finalizedIn(
+                        Math.max(reached.tipSlot(), trusted.orElseThrow().slot()))
+                : reached;
+    }
+
+    @Override
+    public long trustedHeight() {
+        return trusted.map(TrustedBlock::height).orElse(0L);
+    }
+
+    @Override
+    public Optional<Rejection> checkProof(BlockHeader header, BlockHash hash) {
+        return trusted.filter(block -> block.excludes(header.height(), hash))
+                .flatMap(block -> rejected("block " + block.height() + " is not the one in rensa.trusted-block"));
+    }
+
+    /** The validators after the newest final header. From any thread. */
+    public EpochState state() {
+        return state;
+    }
+
+    /** All changes of the validators. From any thread. */
+    public Epochs epochs() {
+        return epochs;
+    }
+
+    /** The proof that a block is final, if this node has it. From any thread. */
+    public Optional<Certificate> certificate(BlockHash block) {
+        return Optional.ofNullable(storage.get(Column.META, certificateKey(block)))
+                .map(bytes -> ByteReader.decodeAll(bytes, Certificate::read));
+    }
+
+    /**
+     * The headers up to the last one with a stored certificate, limited so that their epoch ends fit into one message.
+     */
+    public List<BlockHeader> provenPart(List<BlockHeader> headers) {
+        int end = 0;
+        for (int proofs = 0; end < headers.size() && proofs < MAX_PROOFS; end++) {
+            proofs += epochs.isEnd(headers.get(end).height()) ? 1 : 0;
+        }
+        while (end > 0 && certificate(headers.get(end - 1).hash()).isEmpty()) {
+            end--;
+        }
+        return headers.subList(0, end);
+    }
+
+    /**
+     * The certificates that a receiver needs to accept these headers: for the last header and for each that ends an
+     * epoch.
+     */
+    public List<Certificate> certificatesFor(List<BlockHeader> headers) {
+        List<Certificate> certificates = new ArrayList<>();
+        for (int i = 0; i < headers.size(); i++) {
+            BlockHeader header = headers.get(i);
+            if (i == headers.size() - 1 || epochs.isEnd(header.height())) {
+                certificate(header.hash()).ifPresent(certificates::add);
+            }
+        }
+        return certificates;
+    }
+
+    /** Supplies certificates for the headers that are validated next. They are verified with the headers. */
+    public void offer(Collection<Certificate> certificates) {
+        Map<BlockHash, Certificate> byBlock = new HashMap<>();
+        certificates.stream()
+                .filter(certificate -> certificate.statement().kind() == VoteKind.FINALIZE)
+                .forEach(certificate -> byBlock.put(certificate.statement().block(), certificate));
+        offer(byBlock);
+    }
+
+    /** The same for finalize certificates by their blocks. The map is not copied. */
+    public void offer(Map<BlockHash, Certificate> byBlock) {
+        offered = byBlock;
+    }
+
+    /**
+     * {@inheritDoc} A certificate covers all headers before it that have the same validators. So the last header needs one,
+     * and each that ends an epoch.
+     */
+    @Override
+    public Optional<Rejection> admit(List<BlockHeader> headers, StorageBatch batch) {
+        EpochState reached = state;
+        nextEpochs = epochs;
+        if (!headers.getFirst().parent().equals(reached.tip())) {
+            return Optional.of(notFollowing(headers, reached));
+        }
+        for (int i = 0; i < headers.size(); i++) {
+            BlockHeader header = headers.get(i);
+            BlockHash hash = header.hash();
+            long slot = Proposal.of(header).slot();
+            if (isRestoredAt(reached.tip()) && slot <= reached.tipSlot()) {
+                // The peer is not to blame. It must stay connected, to learn of the restore.
+                return Optional.of(new Rejection(
+                        RejectionReason.CONTRADICTS_FINAL_BLOCK,
+                        "block " + hash + " belongs to the history that was lost at the restore"));
+            }
+            if (slot <= reached.tipSlot()) {
+                return rejected("block " + hash + " is for slot " + slot + ", which has ended");
+            }
+            Optional<Rejection> wrongFlag = checkEpochFlag(reached, header);
+            if (wrongFlag.isPresent()) {
+                return wrongFlag;
+            }
+            EpochState after = after(reached, hash, header);
+            Certificate certificate = offered.get(hash);
+            if (certificate != null) {
+                Optional<Rejection> wrong = verify(certificate, reached.validators(), reached.epoch(), header);
+                if (wrong.isPresent()) {
+                    return wrong;
+                }
+                // Nodes may hold certificates of different slots, but all must begin an epoch in the same one.
+                if (after.epoch() == reached.epoch()) {
+                    after = after.finalizedIn(certificate.statement().slot());
+                }
+                batch.put(Column.META, certificateKey(hash), certificate.toBytes());
+            } else if (i == headers.size() - 1 || after.epoch() > reached.epoch()) {
+                return Optional.of(new Rejection(
+                        RejectionReason.NOT_FINAL, "block " + hash + " arrived without a finality certificate"));
+            }
+            if (after.epoch() > reached.epoch()) {
+                nextEpochs = nextEpochs.endedAt(header.height(), ballot(header));
+                batch.put(Column.META, EPOCHS_KEY, nextEpochs.toBytes());
+            }
+            reached = resumed(after);
+        }
+        batch.put(Column.META, STATE_KEY, reached.toBytes());
+        next = reached;
+        return Optional.empty();
+    }
+
+    private EpochState after(EpochState state, BlockHash hash, BlockHeader header) {
+        return genesis.isCheckpoint(header.height())
+                ? state.after(hash, header)
+                : state.after(hash, header, ballot(header));
+    }
+
+    /** R-Q1: the validator-change flag of a header that follows the given state. */
+    public Optional<Rejection> checkEpochFlag(EpochState before, BlockHeader header) {
+        return Proposal.of(header).endsEpoch() == endsEpoch(before, header)
+                ? Optional.empty()
+                : rejected("block " + header.hash() + " has a wrong validator-change flag");
+    }
+
+    /** Whether the validators change with a header that follows a state. */
+    public boolean endsEpoch(EpochState before, BlockHeader header) {
+        return after(before, BlockHash.ZERO, header).epoch() > before.epoch();
+    }
+
+    /**
+     * Two final blocks on one parent need more malicious validators than the network tolerates. Operators must resolve
+     * this. The first certificate of the other branch is by the validators at the fork, who may be former ones.
+     */
+    private Rejection notFollowing(List<BlockHeader> headers, EpochState reached) {
+        long height = headers.getFirst().height();
+        boolean isProven = headers.stream()
+                .filter(header -> offered.containsKey(header.hash()))
+                .limit(1)
+                .anyMatch(header ->
+                        isSignedByValidatorsAt(height, Objects.requireNonNull(offered.get(header.hash())), header));
+        return new Rejection(
+                isProven ? RejectionReason.CONTRADICTS_FINAL_BLOCK : RejectionReason.INVALID_CERTIFICATE,
+                "block " + headers.getFirst().hash() + " does not follow the newest final block " + reached.tip()
+                        + (isProven ? ", and validators finalized both blocks" : ""));
+    }
+
+    /** Whether a header of another branch has the certificate of those who decided this chain's block at a height. */
+    public boolean isSignedByValidatorsAt(long height, Certificate certificate, BlockHeader header) {
+        Validators validators = epochs.validatorsAt(height);
+        return verify(certificate, validators, epochs.endsBelow(height).size(), header)
+                .isEmpty();
+    }
+
+    private Optional<Rejection> verify(Certificate certificate, Validators validators, long epoch, BlockHeader header) {
+        boolean holds = certificate.statement().epoch().equals(validators.epochId(epoch))
+                && certificate.statement().slot() >= Proposal.of(header).slot()
+                && certificate.isValid(validators, networkHash);
+        return holds
+                ? Optional.empty()
+                : rejected(
+                        "the certificate for block " + header.hash() + " is not signed by a quorum of epoch " + epoch);
+    }
+
+    private static Optional<Rejection> rejected(String detail) {
+        return Optional.of(new Rejection(RejectionReason.INVALID_CERTIFICATE, detail));
+    }
+
+    @Override
+    public void admitted() {
+        state = next;
+        epochs = nextEpochs;
+    }
+
+    /**
+     * The key that a block's leader wants to add or remove, or the zero key for none. Checkpoints have no room for it.
+     */
+    private static PublicKey ballot(BlockHeader header) {
+        return PublicKey.of(header.stateRoot().toBytes());
+    }
+
+    private static byte[] certificateKey(BlockHash block) {
+        return new ByteWriter(1 + BlockHash.LENGTH)
+                .writeU8(CERTIFICATE_PREFIX)
+                .writeFixed(block)
+                .toBytes();
+    }
+}

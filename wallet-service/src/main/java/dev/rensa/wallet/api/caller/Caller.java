@@ -1,0 +1,70 @@
+package dev.rensa.wallet.api.caller;
+
+import io.quarkus.security.identity.CurrentIdentityAssociation;
+import io.quarkus.security.identity.SecurityIdentity;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.util.function.BooleanSupplier;
+
+/** The identity of the current request, as the logs name it. */
+@Singleton
+public class Caller {
+
+    static final String KEY = "key:";
+    static final String TOKEN = "token:";
+    static final String LOCAL = "local";
+
+    /**
+     * Holds the name of a caller without a token. It is separate because a token's subject can be any text, even
+     * `key:NAME`.
+     */
+    static final String ATTRIBUTE = "rensa.caller";
+
+    private static final int MAX_LENGTH = 300;
+
+    /** Holds a check of whether a caller without a token is still authorised. */
+    static final String STANDING = "rensa.standing";
+
+    /** Where the framework notes when a token expires, in seconds since 1970. */
+    private static final String EXPIRY = "quarkus.identity.expire-time";
+
+    private final CurrentIdentityAssociation identity;
+    private final Clock clock;
+
+    Caller(CurrentIdentityAssociation identity, Clock clock) {
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    /**
+     * The caller of a long-lived stream.
+     *
+     * @param stillHolds whether the caller is still authorised: a key until it is revoked, a token until it expires, a
+     *     local caller until the first key exists
+     */
+    public record Standing(String name, BooleanSupplier stillHolds) {
+        public boolean holds() {
+            return stillHolds.getAsBoolean();
+        }
+    }
+
+    /** The caller, with a check that can be repeated later. */
+    public Standing standing() {
+        BooleanSupplier known = identity.getIdentity().getAttribute(STANDING);
+        Long expiry = identity.getIdentity().getAttribute(EXPIRY);
+        BooleanSupplier holds = known != null
+                ? known
+                : () -> expiry == null || expiry == 0 || clock.instant().getEpochSecond() < expiry;
+        return new Standing(actor(), holds);
+    }
+
+    /** {@code key:NAME}, {@code token:SUBJECT}, or {@code local} where no key is needed. */
+    public String actor() {
+        SecurityIdentity caller = identity.getIdentity();
+        String name = caller.getPrincipal() == null ? "" : caller.getPrincipal().getName();
+        String known = caller.getAttribute(ATTRIBUTE);
+        // An issuer can use any subject. Characters that the log cannot store are replaced.
+        String actor = known == null ? TOKEN + name.replace('\0', '?') : known;
+        return actor.length() > MAX_LENGTH ? actor.substring(0, MAX_LENGTH) : actor;
+    }
+}

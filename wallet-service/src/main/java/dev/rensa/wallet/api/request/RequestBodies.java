@@ -1,0 +1,151 @@
+package dev.rensa.wallet.api.request;
+
+import static dev.rensa.wallet.api.request.WalletInputs.NAME_PATTERN;
+import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.protocol.transaction.Memo;
+import dev.rensa.wallet.api.request.WalletInputs.DisplayName;
+import dev.rensa.wallet.api.request.WalletInputs.RequiredAddress;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletSecret;
+import dev.rensa.wallet.transfer.Payout;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies. The numbers of a payment are kept as written, because a payout reports all wrong lines at once. */
+public final class RequestBodies {
+
+    private RequestBodies() {}
+
+    /** Maximum value of a limit, in mon. */
+    public static final String MOST = "9223372036854775807";
+
+    /** Maximum amount and maximum fee, in mon. Their sum cannot overflow. */
+    static final String MOST_AMOUNT = "9000000000000000000";
+
+    static final String MOST_FEE = "200000000000000000";
+
+    /** A decimal text of coins, up to the same amount. */
+    static final String COINS = "^([0-9]{1,10}|[1-8][0-9]{10})([.][0-9]{1,8})?$";
+
+    /**
+     * A request to create a wallet from a new mnemonic, an existing mnemonic or watch-only addresses.
+     *
+     * @param label display name, 1 to 100 characters
+     * @param mnemonic BIP-39 words to import; fresh ones are made without
+     * @param words how many fresh words, 12 or 24; 12 when left out
+     * @param passphrase optional BIP-39 passphrase of up to 256 characters; it is needed to restore the wallet
+     * @param addresses 1 to 1,000 addresses to watch, instead of all that
+     */
+    public record NewWallet(
+            @DisplayName
+            @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "till 3")
+            String label,
+
+            @Schema(maxLength = Mnemonic.MAX_TEXT_LENGTH) @Nullable
+            String mnemonic,
+
+            @Schema(
+                    enumeration = {"12", "24"},
+                    examples = "12")
+            @Nullable
+            Integer words,
+
+            @Size(max = WalletSecret.MAX_PASSPHRASE_LENGTH) @Nullable
+            String passphrase,
+
+            @Size(min = 1, max = Wallet.MAX_ACCOUNTS) @Schema(pattern = TextFormats.ADDRESS) @Nullable
+            List<String> addresses) {
+        @Override
+        public String toString() {
+            return "NewWallet[" + label + "]";
+        }
+    }
+
+    /**
+     * A transfer to be made; exactly one of {@code amount} and {@code coins}.
+     *
+     * @param recipient address
+     * @param amount in mon
+     * @param coins decimal text
+     * @param fee in mon; by urgency when left out
+     * @param urgency {@code next}, {@code soon} or {@code relaxed}, instead of a fee; {@code soon} when both are left out
+     * @param memo at most 256 bytes of UTF-8
+     * @param validUntil last height at which it may be mined, 0 for always; some blocks from now when left out
+     * @param account index of the sending account; 0 when left out
+     */
+    @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
+    public record NewTransfer(
+            @RequiredAddress @Nullable String recipient,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = COINS, examples = "1.5") @Nullable
+            JsonNode coins,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = MOST_FEE) @Nullable
+            JsonNode fee,
+
+            @Schema(enumeration = {"next", "soon", "relaxed"}) @Nullable
+            String urgency,
+
+            @Schema(maxLength = Memo.MAX_BYTES) @Nullable String memo,
+
+            @Schema(implementation = Long.class, minimum = "0", maximum = MOST) @Nullable
+            JsonNode validUntil,
+
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account) {
+
+        public static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
+            return of(recipient, amount, coins, null, null);
+        }
+
+        static NewTransfer of(
+                @Nullable String recipient,
+                @Nullable JsonNode amount,
+                @Nullable JsonNode coins,
+                @Nullable JsonNode fee,
+                @Nullable String memo) {
+            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null);
+        }
+    }
+
+    /**
+     * Many transfers of one account, accepted as one.
+     *
+     * @param account index of the sending account; 0 when left out
+     * @param lines 1 to 10,000 transfers, without an account of their own
+     */
+    public record NewPayout(
+            @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
+            JsonNode account,
+
+            @Schema(required = true, minItems = 1, maxItems = Payout.MAX_LINES) @Nullable
+            List<@Nullable NewTransfer> lines) {}
+
+    /**
+     * A higher fee for a transfer that is not mined yet.
+     *
+     * @param fee in mon, a tenth more than before
+     */
+    public record NewFee(
+            @Schema(implementation = Long.class, required = true, minimum = "0", maximum = MOST_FEE) @Nullable
+            JsonNode fee) {}
+
+    /** Coins asked from the faucet; exactly one of {@code amount} and {@code coins}. */
+    public record NewDrip(
+            @RequiredAddress @Nullable String address,
+
+            @Schema(implementation = Long.class, minimum = "1", maximum = MOST_AMOUNT, examples = "100000000") @Nullable
+            JsonNode amount,
+
+            @Schema(implementation = String.class, pattern = COINS, examples = "1.5") @Nullable
+            JsonNode coins) {}
+}

@@ -1,9 +1,0 @@
-package dev.rensa.wallet.transfer;
-
-import java.io.IOException;
-
-/** Work on the stored data, such as a restore, during which no transfer changes. */
-@FunctionalInterface
-interface ExclusiveWork<T> {
-    T run() throws IOException;
-}

@@ -1,0 +1,285 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.received.IncomeReader;
+import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.FailureLog;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
+ * abandoned block are undone and submitted again. Not thread-safe.
+ */
+final class ChainFollower {
+
+    /** Maximum number of blocks per round, which limits its duration. */
+    private static final int MAX_BLOCKS_PER_ROUND = 500;
+
+    /** Blocks committed together. */
+    private static final int MAX_BLOCKS_PER_COMMIT = 50;
+
+    /** The first mined block is always kept. Its hash distinguishes a reset chain from a lagging one. */
+    static final long FIRST_MINED = 1;
+
+    private static final Logger LOG = Logger.getLogger(ChainFollower.class);
+
+    private final BlockHash network;
+
+    private final TransferWriter writer;
+    private final ReceivedStore received;
+
+    private final int confirmations;
+    private final ProgressMonitor monitor;
+
+    private final FollowedChain recorded;
+    private final NavigableMap<Long, BlockHash> followed;
+    private final ForkFinder forks;
+    private final FailureLog gaps = new FailureLog(ChainFollower.class);
+
+    private final ChainResetDetector resetDetector = new ChainResetDetector();
+    private long missingBlocks;
+
+    ChainFollower(
+            Network network,
+            TransferStore store,
+            ReconciliationStore reconciliation,
+            ReceivedStore received,
+            TransferWriter writer,
+            int confirmations,
+            ProgressMonitor monitor) {
+        this.network = network.hash();
+
+        this.writer = writer;
+        this.received = received;
+
+        this.confirmations = confirmations;
+        this.monitor = monitor;
+        IncomeReader incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
+        this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
+        this.followed = recorded.blocks();
+        this.forks = new ForkFinder(network.hash(), reconciliation);
+    }
+
+    /** Blocks from the one that holds a transfer to the tip, both included, that make it final. */
+    int confirmations() {
+        return confirmations;
+    }
+
+    /** The followed blocks above the best node's tip in the last round. */
+    long missingBlocks() {
+        return missingBlocks;
+    }
+
+    BlockHash network() {
+        return network;
+    }
+
+    /** Height of the last block that was processed, -1 before the first. */
+    long height() {
+        return followed.isEmpty() ? -1 : followed.lastKey();
+    }
+
+    /** Whether this block is on the followed chain, or too deep to be looked up or reorganised. */
+    boolean isCanonical(long height, BlockHash hash) {
+        BlockHash known = followed.get(height);
+        return known == null ? height < height() : known.equals(hash);
+    }
+
+    /** Whether the wallet has processed the chain up to that block. Safe for every thread. */
+    boolean hasFollowed(long height, String hash) {
+        BlockHash known = followed.get(height);
+        return known != null && known.toHex().equals(hash);
+    }
+
+    /** Whether the followed chain has another block at its height, or ends below it. */
+    boolean contradicts(Block block) {
+        BlockHash known = followed.get(block.height());
+        return block.height() > height() || (known != null && !known.equals(block.hash()));
+    }
+
+    /**
+     * Catches up with the best node.
+     *
+     * @param allNodesAnswer whether no known node is unreachable
+     * @return whether the node is on the chain followed; if not, nothing should be sent to it for now
+     */
+    boolean follow(CanonicalChain chain, boolean allNodesAnswer) {
+        StatusView status = chain.status();
+        if (!status.ready()) {
+            // The node is syncing, so blocks that it lacks may still exist.
+            return false;
+        }
+        recorded.resume();
+        try {
+            return follow(chain, status, allNodesAnswer);
+        } finally {
+            missingBlocks = Math.max(0, height() - status.height());
+        }
+    }
+
+    private boolean follow(CanonicalChain chain, StatusView status, boolean allNodesAnswer) {
+        BlockHash tip = BlockHash.fromHex(status.tip());
+        if (followed.isEmpty()) {
+            begin(chain, status, tip);
+            return true;
+        }
+        if (tip.equals(followed.lastEntry().getValue())) {
+            resetDetector.forget();
+            return true;
+        }
+        FollowedBlock fork = forks.find(chain, status.height(), followed);
+        boolean sharesNothing = fork.height() == 0 && hasLessWork(status);
+        if (sharesNothing && !ChainResetDetector.isYoung(height())) {
+            if (resetDetector.isConfirmed(chain, followed)) {
+                recorded.reset(new BigInteger(status.work()));
+            }
+            return false;
+        }
+        if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
+            boolean mayLag = isOnlyShorter(fork, status) && !forks.lacksPayment(fork, status.height());
+            if (!resetDetector.hasGoneBack(allNodesAnswer, mayLag, status.height())) {
+                return !sharesNothing;
+            }
+            recorded.commit(fork, List.of(), List.of(), recorded.bestWork());
+            resetDetector.forget();
+            return false;
+        }
+        resetDetector.forget();
+        try {
+            connect(chain, fork, status);
+            return true;
+        } catch (UnknownHistoryException e) {
+            return skipUnavailable(chain, fork, status, e);
+        }
+    }
+
+    /**
+     * Starts following a new network. Without open transfers, its existing blocks contain no transfer of this wallet
+     * that is not final.
+     */
+    private void begin(CanonicalChain chain, StatusView status, BlockHash tip) {
+        List<FollowedBlock> first = new ArrayList<>();
+        first.add(new FollowedBlock(0, network));
+        boolean idle = writer.call(network, state -> state.open().count() == 0);
+        if (idle && status.height() > 0) {
+            if (status.height() > FIRST_MINED) {
+                chain.hashAt(FIRST_MINED).ifPresent(hash -> first.add(new FollowedBlock(FIRST_MINED, hash)));
+            }
+            first.add(new FollowedBlock(status.height(), tip));
+            requestHistorySearch();
+        }
+        recorded.commit(first.getFirst(), first, List.of(), new BigInteger(status.work()));
+    }
+
+    /** An account added while no node was available may have payments in the skipped blocks. */
+    private void requestHistorySearch() {
+        if (received.hasAccounts()) {
+            received.requestSearch(network);
+        }
+    }
+
+    /** Whether the node's chain ends below the followed one, and differs from it in no block that the wallet kept. */
+    private boolean isOnlyShorter(FollowedBlock fork, StatusView status) {
+        Long next = followed.higherKey(fork.height());
+        return next != null && next > status.height();
+    }
+
+    private boolean hasLessWork(StatusView status) {
+        return new BigInteger(status.work()).compareTo(recorded.bestWork()) < 0;
+    }
+
+    private void connect(CanonicalChain chain, FollowedBlock shared, StatusView status) {
+        BigInteger work = recorded.bestWork().max(new BigInteger(status.work()));
+        long fork = shared.height();
+        FollowedBlock disconnectFrom = shared;
+        BlockHash parent = shared.hash();
+        long target = Math.min(status.height(), fork + MAX_BLOCKS_PER_ROUND);
+        List<FollowedBlock> connected = new ArrayList<>();
+        List<Block> blocks = new ArrayList<>();
+        for (long height = fork + 1; height <= target; height++) {
+            monitor.report();
+            Optional<Block> block = read(chain, height, fork);
+            if (block.isEmpty() || !block.get().header().parent().equals(parent)) {
+                // The chain changed during the read. The next round handles the change.
+                break;
+            }
+            parent = block.get().hash();
+            blocks.add(block.get());
+            connected.add(new FollowedBlock(height, parent));
+            if (connected.size() == MAX_BLOCKS_PER_COMMIT) {
+                if (!recorded.commit(disconnectFrom, connected, blocks, work)) {
+                    return;
+                }
+                disconnectFrom = connected.getLast();
+                connected.clear();
+                blocks.clear();
+            }
+        }
+        if (!connected.isEmpty()) {
+            recorded.commit(disconnectFrom, connected, blocks, work);
+        }
+    }
+
+    /**
+     * Reads a block to connect. A block that no node has matters only directly above the fork, so that blocks already
+     * read are connected first.
+     */
+    private static Optional<Block> read(CanonicalChain chain, long height, long fork) {
+        try {
+            return chain.block(height);
+        } catch (UnknownHistoryException e) {
+            if (height == fork + 1) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Skips blocks that no node has. Transfers that may be in them keep their state. These transfers and received
+     * payments are looked up again when a node has every block. Held transfers from a backup can be found only by
+     * reading blocks, so nothing is skipped while any exist.
+     *
+     * @return whether the node is on the chain followed
+     */
+    private boolean skipUnavailable(
+            CanonicalChain chain, FollowedBlock shared, StatusView status, UnknownHistoryException why) {
+        long fork = shared.height();
+        if (writer.call(network, state -> state.open().all().stream().anyMatch(Transfer::isHeld))) {
+            gaps.log("stopped following the chain at height " + fork
+                    + ", because later blocks may pay held transfers of a backup: " + why.getMessage());
+            return fork == height();
+        }
+        long last = chain.firstReadable(fork + 1, status.height()) - 1;
+        Optional<BlockHash> hash = chain.hashAt(last);
+        if (last <= fork || hash.isEmpty()) {
+            return false;
+        }
+        LOG.warnf("skipping blocks %s to %s; payments in them are not known yet: %s", fork + 1, last, why.getMessage());
+        if (writer.call(network, state -> state.leases().holdsChain())) {
+            requestHistorySearch();
+        }
+        List<FollowedBlock> passed = new ArrayList<>();
+        if (fork < FIRST_MINED && last > FIRST_MINED) {
+            chain.hashAt(FIRST_MINED).ifPresent(first -> passed.add(new FollowedBlock(FIRST_MINED, first)));
+        }
+        passed.add(new FollowedBlock(last, hash.get()));
+        return recorded.commit(shared, passed, List.of(), recorded.bestWork().max(new BigInteger(status.work())));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.TransferJournal;
+import java.util.NavigableMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Distinguishes a chain that was reset or went back from a lagging node. Not thread-safe.
+ */
+final class ChainResetDetector {
+
+    /** A chain that shares nothing with one of fewer blocks than this may just have been reset. */
+    private static final int MIN_HEIGHT = 10;
+
+    /** Number of consecutive rounds, each at least one second, that must see only the new chain to confirm a reset. */
+    private static final int ROUNDS = 30;
+
+    private static final Logger LOG = Logger.getLogger(ChainResetDetector.class);
+
+    /** Consecutive rounds that saw a new chain. */
+    private int rounds;
+
+    /** Consecutive rounds that saw a shorter chain. */
+    private int shorterRounds;
+
+    /** The height of the shorter chain in the last round. */
+    private long shorterHeight = Long.MAX_VALUE;
+
+    /**
+     * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
+     * wiped node must not end payments that other nodes still have.
+     */
+    boolean isConfirmed(CanonicalChain chain, NavigableMap<Long, BlockHash> followed) {
+        BlockHash first = followed.get(ChainFollower.FIRST_MINED);
+        boolean isSeen = first != null
+                && followed.lastKey() >= MIN_HEIGHT
+                && chain.hashAt(ChainFollower.FIRST_MINED)
+                        .map(hash -> !hash.equals(first))
+                        .orElse(false);
+        rounds = isSeen ? rounds + 1 : 0;
+        if (rounds < ROUNDS) {
+            return false;
+        }
+        rounds = 0;
+        return true;
+    }
+
+    /**
+     * Checks whether a chain went back that ends below the followed one. A node that is down may have the missing
+     * blocks, so every node must answer for several rounds. A node that advances may be catching up, so the count
+     * starts again.
+     *
+     * @param mayLag whether the node's chain contradicts no block that the wallet knows
+     */
+    boolean hasGoneBack(boolean allNodesAnswer, boolean mayLag, long height) {
+        boolean catchesUp = mayLag && height > shorterHeight;
+        shorterHeight = height;
+        shorterRounds = allNodesAnswer && !catchesUp ? shorterRounds + 1 : 0;
+        return shorterRounds >= ROUNDS;
+    }
+
+    /** Whether the followed chain is too short for a reset to be distinguished from a reorganisation. */
+    static boolean isYoung(long height) {
+        return height < MIN_HEIGHT;
+    }
+
+    /** The chain that is followed was seen. */
+    void forget() {
+        rounds = 0;
+        shorterRounds = 0;
+        shorterHeight = Long.MAX_VALUE;
+    }
+
+    /** Ends all open transfers without committing. Runs on the writer thread. */
+    static void end(TransferJournal journal) {
+        LOG.warnf("the network %s was reset: all known blocks are gone, and open transfers fail", journal.network());
+        for (Transfer transfer : journal.open().all()) {
+            journal.end(
+                    transfer,
+                    TransferState.FAILED,
+                    Transfer.NETWORK_RESET,
+                    "the network was reset, and its former chain is gone");
+        }
+        journal.open().resetQueues();
+    }
+}

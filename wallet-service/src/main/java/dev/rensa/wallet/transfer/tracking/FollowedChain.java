@@ -1,0 +1,268 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.received.Income;
+import dev.rensa.wallet.received.IncomeReader;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.Divergence;
+import dev.rensa.wallet.transfer.Findings;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The blocks that this process has followed. Applies new ones to the transfers, and stores them if this process holds
+ * the chain. Written by the tracker thread, or by the writer thread while the tracker waits for it. Other threads only
+ * read.
+ */
+final class FollowedChain {
+
+    private static final Logger LOG = Logger.getLogger(FollowedChain.class);
+
+    private final BlockHash network;
+    private final TransferStore store;
+    private final ReconciliationStore reconciliation;
+    private final TransferWriter writer;
+    private final IncomeReader incomes;
+    private final int confirmations;
+    private final NavigableMap<Long, BlockHash> followed = new ConcurrentSkipListMap<>();
+    private BigInteger bestWork = BigInteger.ZERO;
+
+    /**
+     * The replica id under which this process stored the followed blocks; null if another process may have stored them.
+     */
+    private @Nullable ReplicaId writtenAs;
+
+    FollowedChain(
+            BlockHash network,
+            TransferStore store,
+            ReconciliationStore reconciliation,
+            TransferWriter writer,
+            IncomeReader incomes,
+            int confirmations) {
+        this.network = network;
+        this.store = store;
+        this.reconciliation = reconciliation;
+        this.writer = writer;
+        this.incomes = incomes;
+        this.confirmations = confirmations;
+        readWritten();
+    }
+
+    /** The hashes by height: blocks 0 and 1, and the latest ones. */
+    NavigableMap<Long, BlockHash> blocks() {
+        return Collections.unmodifiableNavigableMap(followed);
+    }
+
+    /** The most work that the network was ever seen to have. */
+    BigInteger bestWork() {
+        return bestWork;
+    }
+
+    /** Continues from the stored blocks if this process has begun to keep the chain, or has lost its lease. */
+    void resume() {
+        writer.call(network, this::takesOver);
+    }
+
+    /** Begins again at block 0, because the network was reset. */
+    void reset(BigInteger work) {
+        boolean isApplied = writer.call(network, state -> {
+            if (takesOver(state)) {
+                return false;
+            }
+            ChainResetDetector.end(state.journal());
+            write(
+                    state,
+                    TransferStore.CHAIN_RESET,
+                    List.of(new FollowedBlock(0, network)),
+                    work,
+                    List.of(),
+                    Findings.NONE);
+            return true;
+        });
+        if (isApplied) {
+            followed.clear();
+            followed.put(0L, network);
+            bestWork = work;
+        }
+    }
+
+    /**
+     * Replaces the blocks above a fork.
+     *
+     * @param connected the new blocks; none if the chain ends at the fork
+     * @param blocks those of them that were read
+     * @return false if another process stored different ones; the next round continues from those
+     */
+    boolean commit(FollowedBlock fork, List<FollowedBlock> connected, List<Block> blocks, BigInteger work) {
+        List<FollowedBlock> applied = List.copyOf(connected);
+        List<Block> bodies = List.copyOf(blocks);
+        List<ReceivedPayment> received = incomes.read(bodies);
+        Optional<List<Transaction>> unknown = unknownIn(bodies);
+        boolean isApplied = writer.call(network, state -> {
+            if (takesOver(state) || (state.leases().holdsChain() && unknown.isEmpty())) {
+                return false;
+            }
+            if (!followed.isEmpty() && fork.height() < followed.lastKey()) {
+                disconnect(state, fork.height());
+            }
+            bodies.forEach(block -> BlockApplier.mine(state, block));
+            if (!applied.isEmpty()) {
+                BlockApplier.settle(state.journal(), applied, confirmations);
+            }
+            Findings findings = findings(
+                    fork.height(),
+                    bodies,
+                    unknown.orElse(List.of()),
+                    state.journal().now());
+            write(state, fork.height(), applied, work, received, findings);
+            return true;
+        });
+        if (isApplied) {
+            remember(fork, applied);
+            bestWork = work;
+        }
+        return isApplied;
+    }
+
+    private void remember(FollowedBlock fork, List<FollowedBlock> applied) {
+        followed.tailMap(fork.height(), false).clear();
+        followed.put(fork.height(), fork.hash());
+        applied.forEach(block -> followed.put(block.height(), block.hash()));
+        while (followed.size() > TransferStore.MAX_FOLLOWED_BLOCKS) {
+            followed.remove(Objects.requireNonNull(followed.higherKey(ChainFollower.FIRST_MINED)));
+        }
+    }
+
+    /**
+     * Transactions of paying accounts that no transfer has; absent if another process keeps the chain. A transfer is
+     * stored before its transaction is sent, so the answer stays true until the commit.
+     */
+    private Optional<List<Transaction>> unknownIn(List<Block> blocks) {
+        Optional<List<Transaction>> notOpenHere = writer.call(
+                network,
+                state -> !state.leases().holdsChain()
+                        ? Optional.empty()
+                        : Optional.of(blocks.stream()
+                                .flatMap(block -> block.transactions().stream())
+                                .filter(transaction ->
+                                        state.open().find(transaction.id()).isEmpty())
+                                .toList()));
+        return notOpenHere.map(transactions -> reconciliation.unrecorded(network, transactions));
+    }
+
+    private Findings findings(long fork, List<Block> blocks, List<Transaction> unknown, long now) {
+        List<Divergence> divergences = new ArrayList<>();
+        NavigableMap<Long, BlockHash> lost = followed.tailMap(fork, false);
+        if (!lost.isEmpty() && isDeep(fork, lost)) {
+            FollowedBlock tip =
+                    new FollowedBlock(lost.lastKey(), lost.lastEntry().getValue());
+            divergences.add(Divergence.behind(network, fork, tip, now));
+        }
+        if (!unknown.isEmpty()) {
+            Block first = blocks.stream()
+                    .filter(block -> block.transactions().contains(unknown.getFirst()))
+                    .findFirst()
+                    .orElseThrow();
+            divergences.add(Divergence.ahead(network, first, unknown, now));
+        }
+        return new Findings(unknown, divergences);
+    }
+
+    /** Whether final blocks are lost. Of the blocks that are not kept, only those with payments count. */
+    private boolean isDeep(long fork, NavigableMap<Long, BlockHash> lost) {
+        return lost.size() >= confirmations
+                || reconciliation
+                        .paymentBlockUpTo(network, lost.lastKey() - confirmations + 1)
+                        .filter(block -> block.height() > fork)
+                        .isPresent();
+    }
+
+    private void disconnect(WriterState state, long fork) {
+        LOG.infof("the chain was reorganised above height %s; the previous tip was at %s", fork, followed.lastKey());
+        BlockApplier.undo(
+                state,
+                fork,
+                store.finalAbove(network, fork).stream()
+                        .filter(this::wasFollowed)
+                        .toList());
+    }
+
+    /**
+     * Whether a final transfer is on the followed chain. It is not if it is from before a reset, or if another replica
+     * has found it on the new branch already.
+     */
+    private boolean wasFollowed(Transfer transfer) {
+        long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
+        BlockHash known = followed.get(height);
+        return known == null
+                ? height < followed.lastKey() && !transfer.isOfFormerChain()
+                : known.equals(transfer.block());
+    }
+
+    /**
+     * Only one process records blocks and their payments. A successor continues from the stored blocks, even if it has
+     * read further itself. Transfers that it saw in other blocks are checked against the chain again.
+     */
+    private boolean takesOver(WriterState state) {
+        if (!state.leases().holdsChain() || state.leases().replica().equals(writtenAs)) {
+            return false;
+        }
+        NavigableMap<Long, BlockHash> before = new TreeMap<>(followed);
+        readWritten();
+        writtenAs = state.leases().replica();
+        if (before.equals(followed)) {
+            return false;
+        }
+        state.loader().markAllUnchecked();
+        return true;
+    }
+
+    private void readWritten() {
+        followed.clear();
+        store.followed(network).forEach(block -> followed.put(block.height(), block.hash()));
+        bestWork = bestWork.max(store.bestWork(network));
+    }
+
+    private void write(
+            WriterState state,
+            long fork,
+            List<FollowedBlock> applied,
+            BigInteger work,
+            List<ReceivedPayment> received,
+            Findings findings) {
+        if (state.leases().holdsChain()) {
+            state.journal()
+                    .commit(
+                            fork,
+                            applied,
+                            work,
+                            new Income(received, confirmations, state.journal().now()),
+                            findings);
+            findings.divergences().forEach(each -> LOG.warn(each.detail()));
+            if (!findings.unknown().isEmpty()) {
+                state.recognition().refresh();
+            }
+        } else {
+            writtenAs = null;
+            state.journal().commit();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.received.Income;
+import dev.rensa.wallet.received.IncomeReader;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Searches older blocks for payments to newly added accounts, a few blocks per round. Progress is stored with the
+ * results, so the search survives a restart. Runs on the tracker thread.
+ */
+final class HistorySearch {
+
+    /** Blocks per round, so that new blocks do not wait long. They are in memory together. */
+    private static final int MAX_BLOCKS_PER_ROUND = 50;
+
+    private final Network network;
+    private final TransferStore store;
+    private final ReceivedStore received;
+    private final TransferWriter writer;
+    private final int confirmations;
+    private final ProgressMonitor monitor;
+    private final IncomeReader incomes;
+
+    /** The request whose missing blocks are left for later; 0 for none, as requests count from 1. */
+    private long aheadOf;
+
+    /** The next block above the missing ones. */
+    private long ahead;
+
+    HistorySearch(
+            Network network,
+            TransferStore store,
+            ReceivedStore received,
+            TransferWriter writer,
+            int confirmations,
+            ProgressMonitor monitor) {
+        this.network = network;
+        this.store = store;
+        this.received = received;
+        this.writer = writer;
+        this.confirmations = confirmations;
+        this.monitor = monitor;
+        this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
+    }
+
+    /**
+     * Continues a requested search if this process records the followed blocks. If no node has the next block, the
+     * stored progress stays there and newer blocks are searched meanwhile.
+     *
+     * @param follower is at or below the best node's height, and handles newer blocks
+     * @throws UnknownHistoryException if only blocks are left that no node has
+     */
+    void resume(CanonicalChain chain, ChainFollower follower) {
+        Optional<SearchProgress> requested = received.search(network.hash());
+        if (requested.isEmpty()
+                || !writer.call(network.hash(), state -> state.leases().holdsChain())) {
+            aheadOf = 0;
+            return;
+        }
+        SearchProgress search = requested.get();
+        Long fixed = search.endHeight();
+        // A chain that was reset may be shorter; the follower reads what comes.
+        long end = fixed == null ? follower.height() : Math.min(fixed, follower.height());
+        try {
+            long next = search.nextHeight();
+            read(chain, follower, next, end).ifPresent(read -> {
+                apply(read, follower, new SearchProgress(search.request(), next + read.size(), end));
+                aheadOf = 0;
+            });
+        } catch (UnknownHistoryException e) {
+            resumeAbove(chain, follower, new SearchProgress(search.request(), search.nextHeight(), end), end, e);
+        }
+    }
+
+    /** The progress that is written stays where the missing blocks begin: after a restart these are read again. */
+    private void resumeAbove(
+            CanonicalChain chain, ChainFollower follower, SearchProgress stays, long end, UnknownHistoryException why) {
+        if (aheadOf != stays.request()) {
+            aheadOf = stays.request();
+            ahead = chain.firstReadable(stays.nextHeight(), end);
+        }
+        if (ahead > end) {
+            throw why;
+        }
+        read(chain, follower, ahead, end).ifPresent(read -> {
+            apply(read, follower, stays);
+            ahead += read.size();
+        });
+    }
+
+    /** Some blocks from a height on; empty while the chain is being reorganised. */
+    private Optional<List<Block>> read(CanonicalChain chain, ChainFollower follower, long from, long end) {
+        long last = Math.min(end, from + MAX_BLOCKS_PER_ROUND - 1);
+        List<Block> blocks = new ArrayList<>();
+        for (long height = from; height <= last; height++) {
+            monitor.report();
+            Optional<Block> block = chain.block(height);
+            if (block.isEmpty() || follower.contradicts(block.get())) {
+                // Retried after the follower has caught up.
+                return Optional.empty();
+            }
+            blocks.add(block.get());
+        }
+        return Optional.of(blocks);
+    }
+
+    private void apply(List<Block> blocks, ChainFollower follower, SearchProgress progress) {
+        List<ReceivedPayment> found = incomes.read(blocks);
+        writer.run(network.hash(), state -> {
+            if (state.leases().holdsChain()) {
+                store.recordFound(
+                        state.leases().replica(),
+                        network.hash(),
+                        new Income(found, confirmations, state.journal().now()),
+                        follower.height(),
+                        progress);
+            }
+        });
+    }
+}

@@ -1,0 +1,110 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Reopens final transfers that the chain lost while another replica served their account. That replica may have stopped
+ * before it noticed the loss. Not thread-safe.
+ */
+final class LostTransferCheck {
+
+    private final TransferStore store;
+    private final TransferWriter writer;
+    private final ProgressMonitor monitor;
+
+    LostTransferCheck(TransferStore store, TransferWriter writer, ProgressMonitor monitor) {
+        this.store = store;
+        this.writer = writer;
+        this.monitor = monitor;
+    }
+
+    /** Checks the senders that need it. A sender that cannot be decided yet is checked again in the next round. */
+    void compare(CanonicalChain chain, ChainFollower follower) {
+        if (!writer.isShared() || follower.missingBlocks() > 0) {
+            return;
+        }
+        BlockHash network = follower.network();
+        List<PublicKey> senders =
+                writer.call(network, state -> state.unchecked().senders());
+        for (PublicKey sender : senders) {
+            lostOf(sender, chain, follower)
+                    .ifPresent(lost -> writer.run(network, state -> {
+                        reopen(state, sender, lost);
+                    }));
+        }
+    }
+
+    /** Goes down from the highest nonce to the first transfer that the chain has. Absent if the node may just lag. */
+    private Optional<List<Transfer>> lostOf(PublicKey sender, CanonicalChain chain, ChainFollower follower) {
+        List<Transfer> lost = new ArrayList<>();
+        long below = Long.MAX_VALUE;
+        while (true) {
+            monitor.report();
+            Transfer transfer =
+                    store.lastFinal(follower.network(), sender, below).orElse(null);
+            // A transfer without a mark may be from before a network reset of which the database has no record.
+            if (transfer == null || transfer.request().mark() == null) {
+                return Optional.of(lost);
+            }
+            long height = Objects.requireNonNull(transfer.height(), "a final transfer has a height");
+            BlockHash block = Objects.requireNonNull(transfer.block(), "a final transfer has a block");
+            if (follower.hasFollowed(height, block.toHex())) {
+                return Optional.of(lost);
+            }
+            Optional<BlockHash> there = chain.hashAt(height);
+            if (there.filter(block::equals).isPresent()) {
+                return Optional.of(lost);
+            }
+            if ((there.isEmpty() || height > follower.height()) && !wentBackBelow(transfer, height)) {
+                return Optional.empty();
+            }
+            lost.add(transfer);
+            below = Objects.requireNonNull(transfer.nonce(), "a final transfer has a nonce");
+        }
+    }
+
+    /** Whether the wallet has found that the chain lost this height since the transfer became final. */
+    private boolean wentBackBelow(Transfer transfer, long height) {
+        DivergenceNotice last = writer.call(
+                        transfer.network(),
+                        state -> Optional.ofNullable(state.recognition().lastDivergence()))
+                .orElse(null);
+        return last != null
+                && last.type() == NoticeType.CHAIN_BEHIND
+                && last.divergence().block().height() >= height
+                && last.atMillis() >= transfer.status().updatedAtMillis();
+    }
+
+    private void reopen(WriterState state, PublicKey sender, List<Transfer> lost) {
+        if (!lost.isEmpty()) {
+            state.loader().claim(List.of(sender));
+            if (!state.leases().holds(sender) || !lost.stream().allMatch(this::isUnchanged)) {
+                return;
+            }
+            // Blocks that were read already may contain it again.
+            lost.forEach(
+                    transfer -> BlockApplier.reopen(state.journal(), transfer).ifPresent(state.unchecked()::add));
+            state.journal().commit();
+        }
+        state.unchecked().removeSender(sender);
+    }
+
+    private boolean isUnchanged(Transfer seen) {
+        return store.find(seen.id())
+                .filter(stored -> stored.version() == seen.version())
+                .isPresent();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.FollowUpCommands;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Handles the unsigned transfers of a restored backup. They are held, because the original wallet may have paid them
+ * since. Thread-safe.
+ */
+public final class Restoration {
+
+    private final TransferWriter writer;
+    private final Tracker tracker;
+    private final FollowUpCommands followUps;
+
+    Restoration(TransferWriter writer, Tracker tracker, FollowUpCommands followUps) {
+        this.followUps = followUps;
+        this.writer = writer;
+        this.tracker = tracker;
+    }
+
+    /** Work that replaces the stored data. */
+    public interface Replacement<T> {
+        /**
+         * Runs the work.
+         *
+         * @param progress must be called regularly, or the liveness check fails
+         */
+        T replace(Runnable progress) throws IOException;
+    }
+
+    /**
+     * Replaces the stored data while nothing else writes, and reloads the state.
+     *
+     * @throws IOException as the work does
+     */
+    public <T> T replace(Replacement<T> work) throws IOException {
+        return tracker.between(() -> writer.exclusively(() -> work.replace(() -> {
+            writer.progress().report();
+            tracker.progress().report();
+        })));
+    }
+
+    /** Senders of held transfers. */
+    public CompletionStage<List<PublicKey>> senders(BlockHash network) {
+        return writer.submit(
+                network,
+                state -> state.open().all().stream()
+                        .filter(Transfer::isHeld)
+                        .map(Transfer::sender)
+                        .distinct()
+                        .toList());
+    }
+
+    /**
+     * The result of a release.
+     *
+     * @param released number of released transfers
+     * @param held transfers that stay held, because their account has unknown pending transactions or may appear in
+     *     unread blocks
+     */
+    public record Released(int released, int held) {}
+
+    /**
+     * Releases held transfers once the original wallet is stopped. An account stays held while nodes have unknown
+     * transactions from it, or until this wallet has read the chain up to the node's tip. Either could contain the
+     * payment.
+     *
+     * @param views the accounts of {@link #senders} as a node sees them
+     */
+    public CompletionStage<Released> release(BlockHash network, Map<PublicKey, AccountView> views, String actor) {
+        return writer.submit(network, state -> {
+            List<Transfer> held =
+                    state.open().all().stream().filter(Transfer::isHeld).toList();
+            Set<PublicKey> quiet = new HashSet<>();
+            views.forEach((sender, view) -> {
+                if (state.leases().holds(sender) && isExplained(state, sender, view)) {
+                    quiet.add(sender);
+                }
+            });
+            List<Transfer> checked =
+                    held.stream().filter(each -> quiet.contains(each.sender())).toList();
+            state.recognition().refresh();
+            List<Transfer> released = new ArrayList<>();
+            for (Transfer transfer : state.recognition().adopt(checked)) {
+                released.add(state.journal()
+                        .step(
+                                transfer,
+                                transfer.released(state.journal().now()),
+                                actor,
+                                "released: the original wallet is stopped and did not pay it"));
+            }
+            state.journal().commit();
+            followUps.later(network, released);
+            return new Released(released.size(), (int)
+                    state.open().all().stream().filter(Transfer::isHeld).count());
+        });
+    }
+
+    private static boolean isExplained(WriterState state, PublicKey sender, AccountView view) {
+        AccountQueue queue = state.open().queue(sender);
+        state.recognition().learn(queue, sender, view);
+        return state.recognition().covers(view) && !queue.hasForeignPending(view);
+    }
+}

@@ -1,0 +1,271 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.FeesView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.FailureLog;
+import dev.rensa.wallet.transfer.writer.Outbox;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
+import dev.rensa.wallet.transfer.writer.Recognition;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Handles transfers that make no progress. It resumes interrupted work, resubmits lost transactions, fills nonce gaps,
+ * and ends transfers that can never be mined. Not thread-safe.
+ */
+final class StalledTransferCheck {
+
+    /** The node counts as unavailable after this many account requests fail in a row. */
+    private static final int MAX_UNANSWERED = 3;
+
+    private final TransferWriter writer;
+    private final Outbox outbox;
+    private final int confirmations;
+    private final ProgressMonitor monitor;
+    private final FailureLog failures = new FailureLog(StalledTransferCheck.class);
+
+    /**
+     * Heights at which nonces were first seen used by others. Counted again after a restart, which only delays an end.
+     */
+    private final Map<TransferId, Long> displacedAt = new HashMap<>();
+
+    private final NonceGapFiller gapFiller = new NonceGapFiller();
+
+    StalledTransferCheck(TransferWriter writer, Outbox outbox, int confirmations, ProgressMonitor monitor) {
+        this.writer = writer;
+        this.outbox = outbox;
+        this.confirmations = confirmations;
+        this.monitor = monitor;
+    }
+
+    /**
+     * Checks every account with open transfers. An account that fails is retried in the next round and does not affect
+     * the others.
+     */
+    void checkAll(Network network, CanonicalChain chain, ChainFollower follower) {
+        List<PublicKey> senders =
+                writer.call(network.hash(), state -> state.open().busySenders());
+        checkEach(network, chain, follower, senders);
+        Set<TransferId> open = writer.call(network.hash(), state -> state.open().ids());
+        displacedAt.keySet().retainAll(open);
+        gapFiller.retain(senders, open);
+    }
+
+    /** Checks only the accounts with a nonce mismatch, whose transfers should not wait for the next check of all. */
+    void checkMismatched(Network network, CanonicalChain chain, ChainFollower follower) {
+        checkEach(
+                network,
+                chain,
+                follower,
+                writer.call(network.hash(), state -> state.open().mismatchedSenders()));
+    }
+
+    private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
+        int unanswered = 0;
+        for (PublicKey sender : senders) {
+            monitor.report();
+            try {
+                check(network, chain, follower, sender);
+                unanswered = 0;
+            } catch (UnknownHistoryException e) {
+                // A node that joined from a snapshot cannot tell whether they were paid.
+                failures.log("transfers of " + sender + " keep their state: " + e.getMessage());
+            } catch (NodeUnavailableException e) {
+                unanswered++;
+                if (unanswered == MAX_UNANSWERED) {
+                    throw e;
+                }
+            } catch (RuntimeException e) {
+                failures.log("could not check the transfers of " + sender + "; retrying in the next round", e);
+            }
+        }
+    }
+
+    private void check(Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender) {
+        AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
+        List<Transfer> displaced = new ArrayList<>();
+        outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
+        // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
+        if (follower.missingBlocks() == 0 && view.height() >= follower.height() && isChecked(network, sender)) {
+            unblock(network, chain, sender, view);
+        }
+        displaced.forEach(transfer -> conclude(network, chain, transfer));
+    }
+
+    private boolean isChecked(Network network, PublicKey sender) {
+        return !writer.isShared()
+                || writer.call(network.hash(), state -> !state.unchecked().hasSender(sender));
+    }
+
+    /** Nodes are asked for their fees only where something is to be paid. */
+    private void unblock(Network network, CanonicalChain chain, PublicKey sender, AccountView view) {
+        NonceGapFiller.Blockage blockage =
+                writer.call(network.hash(), state -> gapFiller.find(state.open().queue(sender), sender, view));
+        if (!blockage.isNone()) {
+            FeesView fees = chain.fees();
+            outbox.add(writer.call(network.hash(), state -> gapFiller.unblock(state, sender, view, blockage, fees)));
+        }
+    }
+
+    /** Checks again before ending a transfer, because a mined payment must never be reported as replaced. */
+    private void conclude(Network network, CanonicalChain chain, Transfer displaced) {
+        Optional<MinedPosition> place = MinedPosition.of(displaced, chain);
+        writer.run(network.hash(), state -> {
+            Transfer current = state.open().current(displaced.id());
+            // A transfer that changed meanwhile has an unchecked transaction. The next round checks it.
+            if (current != null && current.version() == displaced.version()) {
+                conclude(state, current, place);
+                state.journal().commit();
+                displacedAt.remove(displaced.id());
+            }
+        });
+    }
+
+    private static void conclude(WriterState state, Transfer transfer, Optional<MinedPosition> place) {
+        if (!isUnpaid(state, transfer)) {
+            return;
+        }
+        if (place.isPresent()) {
+            Node.BlockPosition found = place.get().position();
+            BlockApplier.mined(state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
+        } else if (transfer.isBeingCancelled()) {
+            state.journal()
+                    .end(
+                            transfer,
+                            TransferState.REPLACED,
+                            TransferReplacements.CANCELLED,
+                            "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
+        } else {
+            state.journal()
+                    .end(
+                            transfer,
+                            TransferState.REPLACED,
+                            "nonce-used",
+                            "a transaction that this wallet did not create used nonce " + transfer.nonce()
+                                    + ", so somebody else holds the same key: request this transfer again");
+        }
+    }
+
+    /** On the writer thread. */
+    private List<Transfer> checkQueue(
+            WriterState state, PublicKey sender, AccountView view, ChainFollower follower, List<Transfer> displaced) {
+        AccountQueue queue = state.open().queue(sender);
+        if (!state.leases().holds(sender)) {
+            return List.of();
+        }
+        Recognition recognition = state.recognition();
+        recognition.learn(queue, sender, view);
+        if (view.height() >= follower.height() && !state.unchecked().hasSender(sender)) {
+            queue.mismatch().ifPresent(mismatch -> mismatch.check(state, sender, view));
+        }
+        List<Transfer> deliver = new ArrayList<>(state.sequencer().sign(recognition.adopt(queue.reserved())));
+        List<Transfer> held = recognition.adopt(
+                queue.waiting().stream().filter(Transfer::isHeld).toList());
+        deliver.addAll(state.sequencer().advance(queue.waiting()));
+        // Chain state is used only after the wallet has processed the block that it refers to.
+        if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
+            queue.underWay().forEach(transfer -> endIfUnminable(state, transfer, view, displaced));
+            held.forEach(transfer -> endUnpaid(state, transfer, view));
+            state.journal().commit();
+        }
+        for (Transfer transfer : queue.underWay()) {
+            Long nonce = transfer.nonce();
+            if (nonce != null
+                    && nonce >= view.nextNonce()
+                    && (isSigned(transfer) || nonce >= view.pendingNextNonce() || isReplacement(transfer))) {
+                deliver.add(transfer);
+            }
+        }
+        return deliver.stream().distinct().toList();
+    }
+
+    private static boolean isSigned(Transfer transfer) {
+        return transfer.state() == TransferState.SIGNED;
+    }
+
+    /**
+     * Whether it replaces an earlier transaction. The account view does not show which one a node has, and a node that
+     * was down may still have the earlier one. A replacement is therefore resubmitted until it is mined.
+     */
+    private static boolean isReplacement(Transfer transfer) {
+        Transaction transaction = transfer.transaction();
+        return transaction != null
+                && !transfer.signing().former().isEmpty()
+                && transfer.signing().former().stream()
+                        .allMatch(
+                                former -> former.fee().mon() < transaction.fee().mon());
+    }
+
+    /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
+    private void endIfUnminable(WriterState state, Transfer transfer, AccountView view, List<Transfer> displaced) {
+        Long nonce = transfer.nonce();
+        long validUntil = transfer.validUntil();
+        if (nonce == null) {
+            return;
+        }
+        if (nonce >= view.nextNonce()) {
+            displacedAt.remove(transfer.id());
+            if (isExpired(state, transfer, view)) {
+                state.journal()
+                        .end(
+                                transfer,
+                                TransferState.EXPIRED,
+                                "expired",
+                                "it was valid up to height " + validUntil + "; the chain is at height "
+                                        + view.height());
+            }
+            return;
+        }
+        long since = displacedAt.computeIfAbsent(transfer.id(), id -> view.height());
+        if (view.height() - since + 1 >= confirmations && state.recognition().covers(since)) {
+            displaced.add(transfer);
+        }
+    }
+
+    /** Held, and the chain passed the last height at which anybody could have paid it. */
+    private void endUnpaid(WriterState state, Transfer held, AccountView view) {
+        long validUntil = held.order().validUntil();
+        if (isExpired(state, held, view)) {
+            state.journal()
+                    .end(
+                            held,
+                            TransferState.EXPIRED,
+                            "expired",
+                            "it was restored from a backup, was valid up to height " + validUntil
+                                    + ", and no block up to height " + view.height() + " pays it");
+        }
+    }
+
+    private boolean isExpired(WriterState state, Transfer transfer, AccountView view) {
+        long validUntil = transfer.validUntil();
+        return validUntil != 0
+                && view.height() - confirmations >= validUntil
+                && state.recognition().covers(validUntil)
+                && isUnpaid(state, transfer);
+    }
+
+    /** A transfer ends unpaid only if no unknown transaction was signed for it. Otherwise it gets that transaction. */
+    private static boolean isUnpaid(WriterState state, Transfer transfer) {
+        state.recognition().refresh();
+        return !state.recognition().adopt(List.of(transfer)).isEmpty();
+    }
+}

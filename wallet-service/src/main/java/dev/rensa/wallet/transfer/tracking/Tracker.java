@@ -1,0 +1,210 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.NodeState;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.LostLeaseException;
+import dev.rensa.wallet.transfer.Reconciliation;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.ExclusiveWork;
+import dev.rensa.wallet.transfer.writer.FailureLog;
+import dev.rensa.wallet.transfer.writer.Outbox;
+import dev.rensa.wallet.transfer.writer.ProgressMonitor;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps open transfers in step with the chain, round by round. Not thread-safe. */
+public final class Tracker {
+
+    private static final Logger LOG = Logger.getLogger(Tracker.class);
+
+    private final Nodes nodes;
+    private final TransferStore store;
+    private final ReconciliationStore reconciliationStore;
+    private final ReceivedStore received;
+    private final TransferWriter writer;
+    private final Clock clock;
+    private final Settings settings;
+    private final Outbox outbox;
+    private final ProgressMonitor monitor;
+
+    private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
+
+    /** Held while a round is under way. */
+    private final ReentrantLock rounds = new ReentrantLock();
+
+    /** Absent before the first round and after a failure. Guarded by {@link #rounds}. */
+    private @Nullable Session session;
+
+    private long checkedAtMillis;
+    private volatile long height = -1;
+    private volatile Reconciliation reconciliation = Reconciliation.NONE;
+
+    /** Creates a tracker; {@link #round()} drives it. */
+    Tracker(
+            Nodes nodes,
+            TransferStore store,
+            ReconciliationStore reconciliationStore,
+            ReceivedStore received,
+            TransferWriter writer,
+            Clock clock,
+            Settings settings,
+            Outbox outbox) {
+        this.nodes = nodes;
+        this.store = store;
+        this.reconciliationStore = reconciliationStore;
+        this.received = received;
+        this.writer = writer;
+        this.clock = clock;
+        this.settings = settings;
+        this.outbox = outbox;
+        this.monitor = new ProgressMonitor(clock);
+    }
+
+    /**
+     * How transfers are tracked.
+     *
+     * @param confirmations blocks from the one that holds a transfer to the tip, both included, that make it final
+     * @param resubmitInterval time between checks of stalled transfers
+     * @param lease how long a process may be silent before another one that shares its database takes its accounts
+     */
+    public record Settings(int confirmations, Duration resubmitInterval, Duration lease) {}
+
+    /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
+    public void round() {
+        monitor.report();
+        rounds.lock();
+        try {
+            track();
+        } finally {
+            rounds.unlock();
+            monitor.report();
+        }
+    }
+
+    /** The parts that keep state about one network. They are discarded together. */
+    private record Session(ChainFollower follower, StalledTransferCheck stalled, HistorySearch history) {}
+
+    /** Does something between two rounds; the next one starts again from the store. */
+    public <T> T between(ExclusiveWork<T> work) throws IOException {
+        rounds.lock();
+        try {
+            return work.run();
+        } finally {
+            session = null;
+            height = -1;
+            rounds.unlock();
+        }
+    }
+
+    /** Gets a report with every round, and with every block and sender within one. */
+    public ProgressMonitor progress() {
+        return monitor;
+    }
+
+    private void track() {
+        Optional<Network> network = nodes.network();
+        Optional<CanonicalChain> chain = nodes.chain();
+        if (network.isEmpty() || chain.isEmpty()) {
+            return;
+        }
+        try {
+            track(network.get(), chain.get());
+        } catch (NodeUnavailableException e) {
+            LOG.debugf("a round of tracking ended early: %s", e.getMessage());
+        } catch (DatabaseException
+                | LostLeaseException
+                | WriterTimeoutException
+                | RejectedExecutionException
+                | IllegalStateException e) {
+            LOG.warn("a tracking round failed; reloading the state from the database", e);
+            session = null;
+        }
+    }
+
+    private void track(Network network, CanonicalChain chain) {
+        Session parts = sessionOf(network);
+        ChainFollower current = parts.follower();
+        boolean allNodesAnswer = nodes.health().stream().noneMatch(node -> node.state() == NodeState.UNREACHABLE);
+        boolean onChain = current.follow(chain, allNodesAnswer);
+        height = current.height();
+        if (onChain) {
+            checkTransfers(network, chain, current, parts.stalled());
+        }
+        long missing = current.missingBlocks();
+        reconciliation = writer.call(network.hash(), state -> {
+            state.recognition().refresh();
+            return new Reconciliation(
+                    state.open().heldCount(), missing, state.recognition().lastDivergence());
+        });
+        if (onChain) {
+            searchHistory(parts, chain);
+        }
+    }
+
+    private void checkTransfers(
+            Network network, CanonicalChain chain, ChainFollower current, StalledTransferCheck stalled) {
+        new LostTransferCheck(store, writer, monitor).compare(chain, current);
+        new TakeoverCheck(writer, monitor).compare(network, chain, current);
+        long now = clock.millis();
+        if (now - checkedAtMillis >= settings.resubmitInterval().toMillis()) {
+            checkedAtMillis = now;
+            stalled.checkAll(network, chain, current);
+        } else {
+            stalled.checkMismatched(network, chain, current);
+        }
+    }
+
+    /** How far this process and the chain agree. Thread-safe. */
+    public Reconciliation reconciliation() {
+        return reconciliation;
+    }
+
+    /** Height up to which transfer states reflect the chain; -1 before the first round. Thread-safe. */
+    public long height() {
+        return height;
+    }
+
+    private Session sessionOf(Network network) {
+        if (session == null || !session.follower().network().equals(network.hash())) {
+            int confirmations = network.confirmations(settings.confirmations());
+            ChainFollower follower =
+                    new ChainFollower(network, store, reconciliationStore, received, writer, confirmations, monitor);
+            // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
+            // tracked on.
+            writer.run(network.hash(), state -> state.loader().markAllUnchecked());
+            session = new Session(
+                    follower,
+                    new StalledTransferCheck(writer, outbox, confirmations, monitor),
+                    new HistorySearch(network, store, received, writer, confirmations, monitor));
+        }
+        return session;
+    }
+
+    /** Runs last and handles its own failures, so that an unreadable old block stops no payment. */
+    private void searchHistory(Session parts, CanonicalChain chain) {
+        try {
+            parts.history().resume(chain, parts.follower());
+        } catch (NodeUnavailableException e) {
+            LOG.debugf("the search in older blocks waits for a node: %s", e.getMessage());
+        } catch (UnknownHistoryException e) {
+            searchFailures.log("the search in older blocks waits: " + e.getMessage());
+        } catch (RuntimeException e) {
+            searchFailures.log("could not search older blocks; retrying in the next round", e);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.transfer.LeaseStore;
+import dev.rensa.wallet.transfer.PayoutStore;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.writer.FollowUpCommands;
+import dev.rensa.wallet.transfer.writer.Outbox;
+import dev.rensa.wallet.transfer.writer.Payouts;
+import dev.rensa.wallet.transfer.writer.Signer;
+import dev.rensa.wallet.transfer.writer.SubmissionResults;
+import dev.rensa.wallet.transfer.writer.TransactionBroadcaster;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.security.SecureRandom;
+import java.time.Clock;
+
+/** Connects the writer, the broadcaster and the tracker. */
+@Singleton
+public final class TransferEngine implements AutoCloseable {
+
+    private final TransferWriter writer;
+    private final TransactionBroadcaster broadcaster;
+    private final Tracker tracker;
+    private final TransferReplacements replacements;
+    private final Payouts payouts;
+    private final Restoration restoration;
+
+    /** Starts the writer and broadcaster threads. The caller runs {@link Tracker#round()}. */
+    public TransferEngine(
+            TransferStore store,
+            ReconciliationStore reconciliation,
+            ReceivedStore received,
+            PayoutStore payoutStore,
+            LeaseStore leaseStore,
+            Wallets wallets,
+            Nodes nodes,
+            Tracker.Settings settings,
+            SecureRandom random,
+            Clock clock) {
+        Outbox outbox = new Outbox();
+        this.writer = new TransferWriter(
+                store, reconciliation, leaseStore, settings.lease(), new Signer(wallets), random, clock, outbox);
+        FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
+        this.payouts = new Payouts(writer, payoutStore, followUps);
+        this.replacements = new TransferReplacements(writer, outbox);
+        this.broadcaster = new TransactionBroadcaster(nodes, outbox, new SubmissionResults(writer));
+        this.tracker = new Tracker(nodes, store, reconciliation, received, writer, clock, settings, outbox);
+        this.restoration = new Restoration(writer, tracker, followUps);
+    }
+
+    @Produces
+    @Singleton
+    public TransferWriter writer() {
+        return writer;
+    }
+
+    @Produces
+    @Singleton
+    public TransferReplacements replacements() {
+        return replacements;
+    }
+
+    @Produces
+    @Singleton
+    public Payouts payouts() {
+        return payouts;
+    }
+
+    @Produces
+    @Singleton
+    public Restoration restoration() {
+        return restoration;
+    }
+
+    @Produces
+    @Singleton
+    public Tracker tracker() {
+        return tracker;
+    }
+
+    /** Stops both threads. Open transfers resume at the next start. */
+    @Override
+    @PreDestroy
+    public void close() {
+        writer.close();
+        broadcaster.close();
+    }
+}

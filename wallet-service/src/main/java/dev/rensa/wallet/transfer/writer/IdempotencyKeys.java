@@ -1,0 +1,66 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferStore;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Maps the idempotency keys of one commit's requests to stored or newly created transfers. It needs one query per
+ * wallet. Not thread-safe.
+ */
+final class IdempotencyKeys {
+
+    private final Map<Name, Transfer> transfers = new HashMap<>();
+
+    private record Name(WalletId wallet, String key) {}
+
+    /** Loads the existing transfers for the keys of these requests. */
+    IdempotencyKeys(TransferStore store, BlockHash network, Collection<TransferRequest> requests) {
+        Map<WalletId, Set<String>> asked = new HashMap<>();
+        for (TransferRequest request : requests) {
+            String key = request.idempotencyKey();
+            if (key != null) {
+                asked.computeIfAbsent(request.from().wallet(), wallet -> new HashSet<>())
+                        .add(key);
+            }
+        }
+        asked.forEach((wallet, keys) ->
+                store.findByIdempotencyKeys(network, wallet, List.copyOf(keys)).forEach(this::add));
+    }
+
+    /**
+     * The transfer that an earlier request of the same key made, if there is one.
+     *
+     * @throws TransferRefusedException if that was another request
+     */
+    Optional<Transfer> earlier(TransferRequest request) {
+        String key = request.idempotencyKey();
+        Transfer earlier =
+                key == null ? null : transfers.get(new Name(request.from().wallet(), key));
+        if (earlier != null && !earlier.request().hash().equals(request.requestHash())) {
+            throw new TransferRefusedException(
+                    TransferRefusedException.KEY_REUSED,
+                    "this Idempotency-Key was used for another request, which made transfer " + earlier.id()
+                            + ": use a new key for a new transfer");
+        }
+        return Optional.ofNullable(earlier);
+    }
+
+    /** Maps the transfer's idempotency key to it. */
+    void add(Transfer transfer) {
+        String key = transfer.request().idempotencyKey();
+        if (key != null) {
+            transfers.put(new Name(transfer.wallet(), key), transfer);
+        }
+    }
+}

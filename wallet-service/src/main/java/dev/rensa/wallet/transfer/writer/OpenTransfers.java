@@ -1,0 +1,115 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Open transfers by id, by each of their transactions, and in their senders' queues. Owned by the writer thread. */
+public final class OpenTransfers {
+
+    private final Map<PublicKey, AccountQueue> queues = new HashMap<>();
+    private final Map<TransferId, Transfer> byId = new LinkedHashMap<>();
+    private final Map<TransactionId, TransferId> byTransaction = new HashMap<>();
+
+    /** Adds a transfer if it is open. */
+    public void add(Transfer transfer) {
+        if (!transfer.state().isOpen()) {
+            return;
+        }
+        queue(transfer.sender()).add(transfer);
+        byId.put(transfer.id(), transfer);
+        transfer.transactions().forEach(transaction -> byTransaction.put(transaction.id(), transfer.id()));
+    }
+
+    void remove(Transfer transfer) {
+        queue(transfer.sender()).remove(transfer);
+        byId.remove(transfer.id());
+        transfer.transactions().forEach(transaction -> byTransaction.remove(transaction.id()));
+    }
+
+    /** A sender's queue, created when there is none. */
+    public AccountQueue queue(PublicKey sender) {
+        return queues.computeIfAbsent(sender, key -> new AccountQueue());
+    }
+
+    /** The senders of all queues. */
+    List<PublicKey> senders() {
+        return List.copyOf(queues.keySet());
+    }
+
+    /** Senders that have transfers which are not final yet, or a nonce mismatch. */
+    public List<PublicKey> busySenders() {
+        return queues.entrySet().stream()
+                .filter(queue -> !queue.getValue().isEmpty()
+                        || queue.getValue().mismatch().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Senders with a nonce mismatch. */
+    public List<PublicKey> mismatchedSenders() {
+        return queues.entrySet().stream()
+                .filter(queue -> queue.getValue().mismatch().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public int heldCount() {
+        return queues.values().stream().mapToInt(AccountQueue::heldCount).sum();
+    }
+
+    /** Removes queues that are empty and that nobody has paid from since; returns their senders. */
+    List<PublicKey> removeIdle(long sinceMillis) {
+        List<PublicKey> idle = queues.entrySet().stream()
+                .filter(queue -> queue.getValue().isEmpty() && queue.getValue().isIdleSince(sinceMillis))
+                .map(Map.Entry::getKey)
+                .toList();
+        queues.keySet().removeAll(idle);
+        return idle;
+    }
+
+    /** Clears the cached account states. */
+    public void resetQueues() {
+        queues.clear();
+        byId.values().forEach(transfer -> queue(transfer.sender()).add(transfer));
+    }
+
+    public @Nullable
+    Transfer current(TransferId id) {
+        return byId.get(id);
+    }
+
+    /** Those of these transfers that still wait for a nonce. */
+    List<Transfer> requested(List<TransferId> ids) {
+        return ids.stream()
+                .map(byId::get)
+                .filter(transfer -> transfer != null && transfer.state() == TransferState.REQUESTED)
+                .toList();
+    }
+
+    public Optional<Transfer> find(TransactionId transaction) {
+        return Optional.ofNullable(byTransaction.get(transaction)).map(byId::get);
+    }
+
+    public Collection<Transfer> all() {
+        return List.copyOf(byId.values());
+    }
+
+    public Set<TransferId> ids() {
+        return Set.copyOf(byId.keySet());
+    }
+
+    public int count() {
+        return byId.size();
+    }
+}

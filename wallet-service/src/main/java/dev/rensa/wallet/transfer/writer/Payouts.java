@@ -1,0 +1,107 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.PayoutStore;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.Transition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Accepts many transfers as one. Thread-safe. */
+public final class Payouts {
+
+    private final TransferWriter writer;
+    private final PayoutStore store;
+    private final FollowUpCommands followUps;
+
+    public Payouts(TransferWriter writer, PayoutStore store, FollowUpCommands followUps) {
+        this.writer = writer;
+        this.store = store;
+        this.followUps = followUps;
+    }
+
+    /**
+     * Accepts a payout. It is durable when the result arrives, and nothing is signed before that. If it fails with
+     * {@link TransferRefusedException}, nothing was stored.
+     *
+     * @param view the sender's account as a node sees it
+     */
+    public CompletionStage<Accepted> accept(PayoutRequest request, AccountView view) {
+        return ask(request, view)
+                .exceptionallyCompose(failure -> failure instanceof RequestTakenException
+                        // Another replica accepted it concurrently, and that result is now available.
+                        ? ask(request, view)
+                        : CompletableFuture.failedStage(failure));
+    }
+
+    private CompletionStage<Accepted> ask(PayoutRequest request, AccountView view) {
+        return writer.submit(request.network(), state -> accept(state, request, view));
+    }
+
+    /** Whether a payout with this key was accepted before. It is then replayed without further checks. */
+    public boolean isRepeated(BlockHash network, WalletId wallet, String idempotencyKey) {
+        return store.findByIdempotencyKey(network, wallet, idempotencyKey).isPresent();
+    }
+
+    /**
+     * The result of an accepted request.
+     *
+     * @param replayed whether the same request was accepted before
+     */
+    public record Accepted(Payout payout, boolean replayed) {}
+
+    private Accepted accept(WriterState state, PayoutRequest request, AccountView view) {
+        Optional<Payout> earlier =
+                store.findByIdempotencyKey(request.network(), request.from().wallet(), request.idempotencyKey());
+        if (earlier.isPresent()) {
+            if (!earlier.get().requestHash().equals(request.requestHash())) {
+                throw new TransferRefusedException(
+                        TransferRefusedException.KEY_REUSED,
+                        "this Idempotency-Key was used for another payout, "
+                                + earlier.get().id() + ": use a new key for a new one");
+            }
+            if (earlier.get().formerChain()) {
+                throw new TransferRefusedException(
+                        TransferRefusedException.KEY_REUSED,
+                        "this Idempotency-Key was used for payout "
+                                + earlier.get().id()
+                                + ", which was open when the network was reset. Check its lines, and use a new key for "
+                                + "the unpaid ones");
+            }
+            return new Accepted(earlier.get(), true);
+        }
+        state.loader().claim(List.of(request.from().key()));
+        List<Transfer> requested = state.admission().request(request, view);
+        Payout payout = new Payout(
+                state.journal().nextId(),
+                request.network(),
+                request.from().wallet(),
+                request.idempotencyKey(),
+                request.requestHash(),
+                state.journal().now(),
+                requested.size(),
+                Funds.cost(request.orders()),
+                false);
+        state.journal().commitPayout(store, payout, transitions(requested, payout, request.actor()));
+        followUps.later(request.network(), requested);
+        return new Accepted(payout, false);
+    }
+
+    private static List<Transition> transitions(List<Transfer> requested, Payout payout, String actor) {
+        List<Transition> transitions = new ArrayList<>(requested.size());
+        for (int line = 0; line < requested.size(); line++) {
+            transitions.add(new Transition(
+                    requested.get(line), actor, "accepted as line " + line + " of payout " + payout.id(), null));
+        }
+        return transitions;
+    }
+}

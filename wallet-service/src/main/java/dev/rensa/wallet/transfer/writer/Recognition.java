@@ -1,0 +1,187 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.DivergenceNotice;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises requests in the unknown transactions of their accounts. It costs nothing for an account without such
+ * transactions. Owned by the writer thread.
+ */
+public final class Recognition {
+
+    private static final Logger LOG = Logger.getLogger(Recognition.class);
+
+    private final TransferJournal journal;
+    private final BlockHash network;
+    private final ReconciliationStore store;
+    private final Signer signer;
+    private Set<PublicKey> senders = Set.of();
+    private @Nullable DivergenceNotice last;
+
+    Recognition(TransferJournal journal, ReconciliationStore store, Signer signer) {
+        this.journal = journal;
+        this.network = journal.network();
+        this.store = store;
+        this.signer = signer;
+        refresh();
+    }
+
+    /** Loads the unknown transactions that any replica has stored since the last call. */
+    public void refresh() {
+        DivergenceNotice latest = store.lastDivergence(network).orElse(null);
+        if (!Objects.equals(latest, last)) {
+            senders = store.sendersOfUnknown(network);
+            last = latest;
+        }
+    }
+
+    public @Nullable
+    DivergenceNotice lastDivergence() {
+        return last;
+    }
+
+    /** Applies a node's view of an account to its queue. */
+    public void learn(AccountQueue queue, PublicKey sender, AccountView view) {
+        if (!queue.isKnown()) {
+            queue.begin(store.nonceAfterFinal(network, sender), view);
+        }
+        queue.learn(view);
+    }
+
+    /** Whether a view has transactions that are not stored. This serves for an account that another replica holds. */
+    boolean isBehind(PublicKey sender, AccountView view) {
+        // Open transfers are read first, so that none is missed while it becomes final.
+        long stored = Math.max(store.nonceAfterOpen(network, sender), store.nonceAfterFinal(network, sender));
+        return view.pendingNextNonce() > Math.max(stored, view.nextNonce())
+                || (view.nextNonce() > stored && !covers(view));
+    }
+
+    /** Whether the unknown transactions up to the block of a view are stored. */
+    public boolean covers(AccountView view) {
+        return store.followedUpTo(network, view.height())
+                .filter(block -> block.hash().toHex().equals(view.block()))
+                .isPresent();
+    }
+
+    /** Whether the stored blocks reach a height. */
+    public boolean covers(long height) {
+        return store.followedUpTo(network, Long.MAX_VALUE)
+                .filter(tip -> tip.height() >= height)
+                .isPresent();
+    }
+
+    /**
+     * The result of a search.
+     *
+     * @param found the transactions that were signed for transfers
+     * @param undecided transfers that cannot be compared while the vault is locked
+     */
+    record Matches(Map<TransferId, Transaction> found, Set<TransferId> undecided) {
+
+        boolean mayBePaid(Transfer transfer) {
+            return found.containsKey(transfer.id()) || undecided.contains(transfer.id());
+        }
+    }
+
+    /** Searches for the transactions of transfers, and changes nothing. */
+    Matches search(List<Transfer> transfers) {
+        Matches matches = new Matches(new HashMap<>(), new HashSet<>());
+        transfers.stream()
+                .filter(transfer -> senders.contains(transfer.sender()))
+                .collect(Collectors.groupingBy(Transfer::sender))
+                .forEach((sender, own) -> search(sender, own, matches));
+        return matches;
+    }
+
+    private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
+        Set<PublicKey> recipients =
+                transfers.stream().map(each -> each.order().recipient()).collect(Collectors.toSet());
+        // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
+        Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, recipients).stream()
+                .sorted(Comparator.comparingLong(Transaction::nonce))
+                .collect(Collectors.groupingBy(Transaction::recipient, Collectors.toCollection(ArrayList::new)));
+        for (Transfer transfer : transfers) {
+            List<Transaction> candidates = unknown.getOrDefault(transfer.order().recipient(), List.of());
+            try {
+                candidates.stream()
+                        .filter(each -> pays(each, transfer))
+                        .findFirst()
+                        .ifPresent(paid -> {
+                            candidates.remove(paid);
+                            matches.found().put(transfer.id(), paid);
+                        });
+            } catch (VaultLockedException | VaultException e) {
+                matches.undecided().add(transfer.id());
+            }
+        }
+    }
+
+    private boolean pays(Transaction transaction, Transfer transfer) {
+        return transfer.isPaidBy(transaction)
+                && (signer.isSignedFor(transfer, transaction) || paysUnmarked(transaction, transfer));
+    }
+
+    /** Fresh randomness cannot be repeated. For such a transfer the nonce or the expiry is the only evidence. */
+    private static boolean paysUnmarked(Transaction transaction, Transfer transfer) {
+        Long nonce = transfer.nonce();
+        return transfer.request().mark() == null
+                && (nonce == null
+                        ? transaction.validUntil() == transfer.order().validUntil()
+                        : transaction.nonce() == nonce);
+    }
+
+    /**
+     * Gives transfers the unknown transactions that were signed for them, without committing.
+     *
+     * @return the transfers that no unknown transaction pays
+     */
+    public List<Transfer> adopt(List<Transfer> transfers) {
+        Matches matches = search(transfers);
+        for (Transfer transfer : transfers) {
+            Transaction found = matches.found().get(transfer.id());
+            if (found != null) {
+                adopt(transfer, found);
+            }
+        }
+        return transfers.stream().filter(each -> !matches.mayBePaid(each)).toList();
+    }
+
+    private void adopt(Transfer transfer, Transaction found) {
+        Optional<Transfer> rival = journal.open()
+                .queue(transfer.sender())
+                .holderOf(found.nonce())
+                .filter(holder -> !holder.id().equals(transfer.id()));
+        if (rival.isEmpty()) {
+            LOG.warnf("transfer %s is not paid again: it was signed as transaction %s, which the database did not know", transfer.id(), found.id());
+            journal.adopt(transfer, found);
+        } else if (transfer.state() != TransferState.REQUESTED) {
+            // It gives up its own nonce, because the rival may be waiting for that one.
+            journal.step(
+                    transfer,
+                    transfer.released(journal.now()),
+                    "its transaction " + found.id() + " has the nonce of transfer "
+                            + rival.get().id());
+        }
+    }
+}

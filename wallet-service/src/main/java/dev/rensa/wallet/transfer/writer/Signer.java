@@ -1,0 +1,60 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
+import dev.rensa.wallet.key.Wallets;
+import dev.rensa.wallet.transfer.Marks;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Turns a transfer that has its nonce into the transaction that pays it. */
+public final class Signer {
+
+    private final Wallets wallets;
+
+    public Signer(Wallets wallets) {
+        this.wallets = wallets;
+    }
+
+    /** Signs an order with the nonce of a transfer. */
+    Transaction sign(Transfer transfer, Order order) {
+        long nonce = Objects.requireNonNull(transfer.nonce(), "a transfer needs a nonce before it is signed");
+        return sign(transfer, order.toBody(Genesis.networkId(transfer.network()), transfer.sender(), nonce));
+    }
+
+    /** Whether a transaction was signed for the request of a transfer, with whatever nonce, fee and expiry. */
+    boolean isSignedFor(Transfer transfer, Transaction transaction) {
+        return sign(transfer, transaction.body()).equals(transaction);
+    }
+
+    private Transaction sign(Transfer transfer, TransferBody body) {
+        Hash mark = Objects.requireNonNullElseGet(
+                transfer.request().mark(),
+                () -> Marks.of(transfer.wallet(), transfer.request().idempotencyKey(), transfer.id()));
+        try (PrivateKey key =
+                wallets.signingKey(transfer.wallet(), transfer.payer().account(), transfer.sender())) {
+            return body.sign(key, transfer.network(), mark.toBytes());
+        }
+    }
+
+    /** Signs on all cores. The result omits transfers whose key is unavailable; {@link #sign} reports the reason. */
+    Map<TransferId, Transaction> signAll(List<Transfer> transfers) {
+        Map<TransferId, Transaction> signed = new ConcurrentHashMap<>();
+        transfers.parallelStream().forEach(transfer -> {
+            try {
+                signed.put(transfer.id(), sign(transfer, transfer.order()));
+            } catch (RuntimeException e) {
+                // The caller signs this transfer again, and handles the failure.
+            }
+        });
+        return signed;
+    }
+}

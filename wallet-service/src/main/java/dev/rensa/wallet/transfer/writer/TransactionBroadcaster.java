@@ -1,0 +1,203 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.BatchView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.SubmissionRefusedException;
+import dev.rensa.wallet.transfer.Transfer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits signed transfers to several nodes and reports their responses. {@code StalledTransferCheck} resubmits dropped
+ * ones, which is harmless.
+ */
+public final class TransactionBroadcaster implements AutoCloseable {
+
+    private static final Duration STOP = Duration.ofSeconds(10);
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+
+    /**
+     * Minimum time between submissions, unless a full batch is waiting. A single transfer is sent immediately. Under
+     * load, batching reduces the cost for nodes, wallet and database. The block interval is a hundred times longer.
+     */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    /** The reason of a transfer whose submission failed without a reason of a node. */
+    private static final String NODES_FAILED = "nodes-failed";
+
+    /** Rejections that are permanent. */
+    private static final Set<String> PERMANENT = EnumSet.of(
+                    RejectionReason.MALFORMED,
+                    RejectionReason.TRAILING_BYTES,
+                    RejectionReason.UNKNOWN_VERSION,
+                    RejectionReason.NOT_CANONICAL,
+                    RejectionReason.WRONG_NETWORK,
+                    RejectionReason.INVALID_ADDRESS,
+                    RejectionReason.AMOUNT_NOT_POSITIVE,
+                    RejectionReason.AMOUNT_OUT_OF_RANGE,
+                    RejectionReason.MEMO_TOO_LONG,
+                    RejectionReason.MEMO_NOT_UTF8,
+                    RejectionReason.INVALID_SIGNATURE)
+            .stream()
+            .map(RejectionReason::code)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final Nodes nodes;
+    private final SubmissionResults results;
+    private final Outbox outbox;
+    private final WorkLoop loop;
+    private final FailureLog failures = new FailureLog(TransactionBroadcaster.class);
+
+    /** Owned by the broadcaster thread. */
+    private long submittedNanos = System.nanoTime() - GATHER_NANOS;
+
+    /** Starts the broadcaster thread. */
+    public TransactionBroadcaster(Nodes nodes, Outbox outbox, SubmissionResults results) {
+        this.nodes = nodes;
+        this.outbox = outbox;
+        this.results = results;
+        this.loop = new WorkLoop("transfer-broadcaster", AFTER_FAILURE, STOP, this::work);
+        loop.start();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+
+    private void work() throws InterruptedException {
+        Transfer first = outbox.queue().poll(1, TimeUnit.SECONDS);
+        if (first != null) {
+            List<Transfer> batch = new ArrayList<>(Node.MAX_BATCH);
+            batch.add(first);
+            gather(batch);
+            submit(batch);
+        }
+    }
+
+    private void gather(List<Transfer> batch) throws InterruptedException {
+        long left = GATHER_NANOS - (System.nanoTime() - submittedNanos);
+        if (left > 0 && outbox.queue().size() < Node.MAX_BATCH - 1) {
+            TimeUnit.NANOSECONDS.sleep(left);
+        }
+        outbox.queue().drainTo(batch, Node.MAX_BATCH - 1);
+        submittedNanos = System.nanoTime();
+    }
+
+    private void submit(List<Transfer> batch) {
+        Optional<BlockHash> network = nodes.network().map(Network::hash);
+        List<Transfer> transfers = batch.stream()
+                .filter(transfer -> transfer.transaction() != null)
+                .filter(transfer -> network.isPresent() && transfer.network().equals(network.get()))
+                .toList();
+        if (transfers.isEmpty()) {
+            return;
+        }
+        List<Transaction> transactions =
+                transfers.stream().map(Transfer::transaction).toList();
+        AtomicReference<@Nullable NodeUnavailableException> failure = new AtomicReference<>();
+        List<BatchView> answers = nodes.callSeveral(node -> {
+            try {
+                return node.submit(transactions);
+            } catch (NodeUnavailableException e) {
+                failure.updateAndGet(other -> other instanceof SubmissionRefusedException ? other : e);
+                throw e;
+            }
+        });
+        NodeUnavailableException why = failure.get();
+        if (!answers.isEmpty()) {
+            results.record(report(transfers, answers));
+        } else if (why != null) {
+            results.record(report(transfers, why));
+        }
+    }
+
+    /** No node checked the transactions, so no refusal is permanent. */
+    private Report report(List<Transfer> transfers, NodeUnavailableException why) {
+        String code = why instanceof SubmissionRefusedException refusal ? refusal.code() : NODES_FAILED;
+        String detail = String.valueOf(why.getMessage());
+        failures.log("no node took " + transfers.size() + " transactions: " + detail);
+        return new Report(
+                transfers.getFirst().network(),
+                0,
+                List.of(),
+                transfers.stream()
+                        .map(each -> new Refusal(each, code, detail, false))
+                        .toList());
+    }
+
+    /** A transfer counts as submitted if at least one node accepted it. */
+    private static Report report(List<Transfer> transfers, List<BatchView> answers) {
+        Set<Integer> refused = null;
+        for (BatchView answer : answers) {
+            Set<Integer> here = answer.rejections().stream()
+                    .map(BatchView.RejectedView::index)
+                    .collect(Collectors.toCollection(HashSet::new));
+            if (refused == null) {
+                refused = here;
+            } else {
+                refused.retainAll(here);
+            }
+        }
+        List<Transfer> taken = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
+        for (int i = 0; i < transfers.size(); i++) {
+            BatchView.RejectedView rejection =
+                    refused != null && refused.contains(i) ? rejection(answers.getFirst(), i) : null;
+            if (rejection == null) {
+                taken.add(transfers.get(i));
+            } else {
+                refusals.add(new Refusal(
+                        transfers.get(i), rejection.code(), rejection.detail(), PERMANENT.contains(rejection.code())));
+            }
+        }
+        return new Report(transfers.getFirst().network(), answers.size(), taken, refusals);
+    }
+
+    private static BatchView.@Nullable RejectedView rejection(BatchView answer, int index) {
+        return answer.rejections().stream()
+                .filter(rejection -> rejection.index() == index)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * What the nodes said.
+     *
+     * @param nodes how many answered
+     */
+    public record Report(BlockHash network, int nodes, List<Transfer> taken, List<Refusal> refused) {}
+
+    /**
+     * A transfer that no node took.
+     *
+     * @param permanent whether the rejection is permanent
+     */
+    public record Refusal(Transfer transfer, String code, String detail, boolean permanent) {
+
+        /** The length of the column for reason codes. */
+        private static final int MAX_CODE_LENGTH = 64;
+
+        /** A node's words are input from outside, and must not fail the commit of other transfers. */
+        public Refusal {
+            code = code.substring(0, Math.min(code.length(), MAX_CODE_LENGTH)).replace('\0', ' ');
+            detail = String.valueOf(detail).replace('\0', ' ');
+        }
+    }
+}

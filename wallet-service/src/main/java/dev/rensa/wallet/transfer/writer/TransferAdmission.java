@@ -1,0 +1,107 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.transfer.Marks;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.PayoutRequest;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferStore;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides whether an account can take further requests, and adds them to the open transfers. Owned by the writer
+ * thread.
+ */
+final class TransferAdmission {
+
+    private final TransferJournal journal;
+    private final AccountLeases leases;
+    private final Recognition recognition;
+    private final TransferStore store;
+
+    TransferAdmission(TransferJournal journal, AccountLeases leases, Recognition recognition, TransferStore store) {
+        this.journal = journal;
+        this.leases = leases;
+        this.recognition = recognition;
+        this.store = store;
+    }
+
+    /**
+     * Adds a request without committing.
+     *
+     * @param view the sender's account as a node sees it
+     * @throws TransferRefusedException if the account cannot pay it, or too many are open
+     */
+    Transfer request(TransferRequest request, AccountView view) {
+        Transfer transfer = Transfer.requested(journal.nextId(), request, Transfer.PAYMENT, journal.now());
+        admit(List.of(transfer), view);
+        return transfer;
+    }
+
+    /**
+     * Adds the lines of a payout, all or none, without committing.
+     *
+     * @throws TransferRefusedException if the account cannot pay all of them, or too many are open
+     */
+    List<Transfer> request(PayoutRequest payout, AccountView view) {
+        List<Transfer> lines = new ArrayList<>(payout.orders().size());
+        for (Order order : payout.orders()) {
+            lines.add(Transfer.requested(
+                    journal.nextId(),
+                    new TransferRequest(
+                            payout.network(), payout.from(), order, null, payout.requestHash(), payout.actor()),
+                    Marks.ofLine(payout.from().wallet(), payout.idempotencyKey(), lines.size()),
+                    Transfer.PAYMENT,
+                    journal.now()));
+        }
+        admit(lines, view);
+        return lines;
+    }
+
+    private void admit(List<Transfer> requested, AccountView view) {
+        PublicKey sender = requested.getFirst().sender();
+        boolean here = leases.holds(sender);
+        AccountQueue queue = journal.open().queue(sender);
+        if (here) {
+            queue.use(journal.now());
+            recognition.learn(queue, sender, view);
+        }
+        Funds.requireRoom(journal.open().count(), requested.size());
+        long cost = cost(requested);
+        long reservedMon = here
+                ? queue.reservedMon(view.nextNonce())
+                : journal.foreignSpending()
+                        .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
+        if (cost > view.balance() - reservedMon) {
+            boolean isBehind = here ? !queue.isReconciled() : recognition.isBehind(sender, view);
+            requirePaidOrPayable(requested, view, reservedMon, isBehind);
+        }
+        if (here) {
+            requested.forEach(journal.open()::add);
+        } else {
+            journal.foreignSpending().add(sender, cost);
+        }
+    }
+
+    /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */
+    private void requirePaidOrPayable(List<Transfer> requested, AccountView view, long reservedMon, boolean isBehind) {
+        recognition.refresh();
+        Recognition.Matches matches = recognition.search(requested);
+        long unpaid =
+                cost(requested.stream().filter(each -> !matches.mayBePaid(each)).toList());
+        if (unpaid > 0 && unpaid > view.balance() - reservedMon) {
+            if (isBehind) {
+                throw TransferRefusedException.reconciling();
+            }
+            Funds.requirePayable(unpaid, view, reservedMon);
+        }
+    }
+
+    private static long cost(List<Transfer> transfers) {
+        return Funds.cost(transfers.stream().map(Transfer::order).toList());
+    }
+}

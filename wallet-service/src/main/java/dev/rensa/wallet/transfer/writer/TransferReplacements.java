@@ -1,0 +1,133 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferState;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Raises the fee of a transfer, or cancels it, before it is mined. Thread-safe. */
+public final class TransferReplacements {
+
+    /** A node takes another transaction for the same nonce only when its fee is a tenth higher, by 1 mon at least. */
+    private static final long REPLACEMENT_SHARE = 10;
+
+    /** Reason of a transfer that a client cancelled. */
+    public static final String CANCELLED = "cancelled";
+
+    private final TransferWriter writer;
+    private final Outbox outbox;
+
+    public TransferReplacements(TransferWriter writer, Outbox outbox) {
+        this.writer = writer;
+        this.outbox = outbox;
+    }
+
+    /**
+     * Offers a higher fee. The result fails with {@link TransferRefusedException} if the transfer is mined or has
+     * ended, or the fee is too low, or more than the account can pay in addition to its open transfers.
+     *
+     * @param view the account as a node sees it
+     */
+    public CompletionStage<Transfer> raiseFee(Transfer transfer, Amount fee, AccountView view, String actor) {
+        return change(transfer, (state, current) -> {
+            if (current.isBeingCancelled()) {
+                throw refused("it is being cancelled");
+            }
+            if (!current.state().isUnderWay()) {
+                throw refused("it is not signed yet: try again in a moment");
+            }
+            requireRaised(current, fee);
+            Order raised = current.order().withFee(fee);
+            Funds.requirePayable(
+                    raised.cost().mon(),
+                    view,
+                    state.open().queue(current.sender()).reservedForOthers(current, view.nextNonce()));
+            return state.sequencer().signReplacement(current, raised, actor, "the fee was raised to " + fee);
+        });
+    }
+
+    /**
+     * Cancels a transfer: at once when it is not signed; otherwise a payment of 1 mon to its own account competes for
+     * its nonce with a higher fee, and whichever is mined decides.
+     */
+    public CompletionStage<Transfer> cancel(Transfer transfer, String actor) {
+        return change(transfer, (state, current) -> {
+            if (!current.state().isUnderWay()) {
+                requireUnpaid(state, current);
+                return state.journal()
+                        .end(current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
+            }
+            if (current.isBeingCancelled()) {
+                return current;
+            }
+            Order selfPayment = Order.selfPayment(
+                    current.sender(),
+                    Amount.ofMon(leastFee(current)),
+                    current.order().validUntil());
+            return state.sequencer()
+                    .signReplacement(
+                            current, selfPayment, actor, "to be cancelled by a payment of 1 mon to its own account");
+        });
+    }
+
+    /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */
+    private static void requireUnpaid(WriterState state, Transfer unsigned) {
+        if (!(unsigned.isHeld() || state.open().queue(unsigned.sender()).isReconciled())
+                || state.recognition().search(List.of(unsigned)).mayBePaid(unsigned)) {
+            throw TransferRefusedException.reconciling();
+        }
+    }
+
+    private interface Change {
+        Transfer apply(WriterState state, Transfer current);
+    }
+
+    private CompletionStage<Transfer> change(Transfer transfer, Change change) {
+        Function<WriterState, Transfer> work = state -> {
+            state.loader().claim(List.of(transfer.sender()));
+            if (!state.leases().holds(transfer.sender())) {
+                throw new TransferRefusedException(
+                        TransferRefusedException.HELD_ELSEWHERE,
+                        "another replica serves this account: repeat the request until it reaches that replica");
+            }
+            Transfer current = Optional.ofNullable(state.open().current(transfer.id()))
+                    .filter(open -> open.state() != TransferState.MINED)
+                    .orElseThrow(() -> refused("it is mined or has ended"));
+            Transfer changed = change.apply(state, current);
+            state.journal().commit();
+            if (changed.state().isUnderWay()) {
+                outbox.add(List.of(changed));
+            }
+            return changed;
+        };
+        return writer.submit(transfer.network(), work);
+    }
+
+    private static void requireRaised(Transfer current, Amount fee) {
+        long least = leastFee(current);
+        if (fee.mon() < least) {
+            throw new TransferRefusedException(
+                    TransferRefusedException.FEE_NOT_RAISED,
+                    "the fee must be at least " + least + " mon: a replacement must pay a tenth more than the current "
+                            + current.highestFee() + " mon");
+        }
+    }
+
+    /** Minimum fee in mon to replace a transfer's transactions. Adding 1 mon to it never overflows. */
+    public static long leastFee(Transfer transfer) {
+        long fee = transfer.highestFee();
+        long more = Math.max(1, Math.ceilDiv(fee, REPLACEMENT_SHARE));
+        return fee > Long.MAX_VALUE - 1 - more ? Long.MAX_VALUE - 1 : fee + more;
+    }
+
+    private static TransferRefusedException refused(String why) {
+        return new TransferRefusedException(
+                TransferRefusedException.NOT_CHANGEABLE, "this transfer cannot be changed any more: " + why);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.Transition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jboss.logging.Logger;
+
+/** Assigns nonces to transfers and signs them. Owned by the writer thread. */
+public final class TransferSequencer {
+
+    private static final Logger LOG = Logger.getLogger(TransferSequencer.class);
+
+    private final TransferJournal journal;
+    private final AccountLeases leases;
+    private final Recognition recognition;
+    private final Signer signer;
+
+    TransferSequencer(TransferJournal journal, AccountLeases leases, Recognition recognition, Signer signer) {
+        this.journal = journal;
+        this.leases = leases;
+        this.recognition = recognition;
+        this.signer = signer;
+    }
+
+    /** Writes new transfers with the steps that are possible at once. Returns the signed ones. */
+    public List<Transfer> commitRequested(List<Transition> requested) {
+        journal.addRequests(requested);
+        return advance(requested.stream().map(Transition::after).toList());
+    }
+
+    /**
+     * Assigns nonces and signs in one commit, before anything is sent. Transfers wait while an unknown transaction may
+     * pay them.
+     */
+    public List<Transfer> advance(List<Transfer> requested) {
+        List<Transfer> ready = requested.stream()
+                .filter(each -> leases.holds(each.sender()) && !each.isHeld())
+                .filter(each -> journal.open().queue(each.sender()).isReconciled() || each.isGapFiller())
+                .toList();
+        List<Transfer> reserved = new ArrayList<>();
+        for (Transfer transfer : recognition.adopt(ready)) {
+            long nonce = journal.open().queue(transfer.sender()).takeNonce();
+            reserved.add(journal.step(transfer, transfer.reserved(nonce, journal.now()), "assigned nonce " + nonce));
+        }
+        return sign(reserved);
+    }
+
+    /** Signs transfers that have their nonce; the bytes are durable when this returns. */
+    public List<Transfer> sign(List<Transfer> reserved) {
+        List<Transfer> signed = new ArrayList<>(reserved.size());
+        Map<TransferId, Transaction> ready = signer.signAll(reserved);
+        for (Transfer transfer : reserved) {
+            try {
+                Transaction transaction = Objects.requireNonNullElseGet(
+                        ready.get(transfer.id()), () -> signer.sign(transfer, transfer.order()));
+                signed.add(journal.step(
+                        transfer, transfer.signed(transaction, journal.now()), "signed as " + transaction.id()));
+            } catch (VaultLockedException e) {
+                // It keeps its nonce and is signed after the vault is unlocked.
+                LOG.debugf("transfer %s waits until the vault is unlocked", transfer.id());
+            } catch (VaultException e) {
+                journal.end(transfer, TransferState.FAILED, "key-unavailable", String.valueOf(e.getMessage()));
+            }
+        }
+        journal.commit();
+        return signed;
+    }
+
+    /** Signs another transaction for the nonce of a signed transfer, without committing. */
+    public Transfer signReplacement(Transfer transfer, Order order, String actor, String cause) {
+        Transaction transaction = signer.sign(transfer, order);
+        return journal.step(
+                transfer,
+                transfer.signed(transaction, journal.now()),
+                actor,
+                cause + ", signed as " + transaction.id());
+    }
+}

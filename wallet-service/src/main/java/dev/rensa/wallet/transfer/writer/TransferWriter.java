@@ -1,0 +1,401 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.RejectedRowException;
+import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.transfer.Acceptance;
+import dev.rensa.wallet.transfer.LeaseStore;
+import dev.rensa.wallet.transfer.ReconciliationStore;
+import dev.rensa.wallet.transfer.ReplicaId;
+import dev.rensa.wallet.transfer.RequestTakenException;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferRefusedException;
+import dev.rensa.wallet.transfer.TransferRequest;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.Transition;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only writer of transfers. Its thread takes up to {@link #MAX_BATCH} queued requests, assigns nonces, signs, and
+ * commits them together. Responses and transactions leave after the commit. Concurrent requests thus share one fsync,
+ * and nonces need no lock.
+ */
+public final class TransferWriter implements AutoCloseable {
+
+    /** Requests that share a commit at most. */
+    private static final int MAX_BATCH = 512;
+
+    /** Requests that may wait; more are refused at once. */
+    private static final int MAX_QUEUE = 20_000;
+
+    private static final long IDLE_POLL_MILLIS = 1000;
+    private static final Duration STOP = Duration.ofSeconds(10);
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+    private static final Logger LOG = Logger.getLogger(TransferWriter.class);
+
+    /** Polling interval for requests that other replicas accepted for accounts held here. */
+    private static final long FOREIGN_POLL_MILLIS = 200;
+
+    /** Renewals per lease period, so that one or two can be missed. */
+    private static final int RENEWALS_PER_LEASE = 5;
+
+    private final TransferStore store;
+    private final ReconciliationStore reconciliation;
+    private final LeaseStore leaseStore;
+    private final Duration lease;
+    private final Signer signer;
+    private final TransferId.Source ids;
+    private final Clock clock;
+    private final Outbox outbox;
+    private final BlockingQueue<WriterCommand> queue = new LinkedBlockingQueue<>(MAX_QUEUE);
+    private final WorkLoop loop;
+    private final ProgressMonitor monitor;
+
+    /** Set before the queue is drained for the last time. Later callers fail their own commands. */
+    private volatile boolean ended;
+
+    private volatile int openCount;
+    private final LongAdder acceptedCount = new LongAdder();
+    private final OutcomeCounts outcomeCounts = new OutcomeCounts();
+
+    /** Owned by the writer thread; absent before the first command and after a failure of the storage. */
+    private @Nullable WriterState state;
+
+    /** The replica id of the last loaded state. Each load gets a new id. */
+    private @Nullable ReplicaId replica;
+
+    private long renewedMillis;
+    private long polledMillis;
+
+    /**
+     * Starts the writer thread.
+     *
+     * @param lease how long this process may be silent before others take its accounts
+     */
+    public TransferWriter(
+            TransferStore store,
+            ReconciliationStore reconciliation,
+            LeaseStore leaseStore,
+            Duration lease,
+            Signer signer,
+            SecureRandom random,
+            Clock clock,
+            Outbox outbox) {
+        this.store = store;
+        this.reconciliation = reconciliation;
+        this.leaseStore = leaseStore;
+        this.lease = lease;
+        this.signer = signer;
+        this.ids = new TransferId.Source(random);
+        this.clock = clock;
+        this.outbox = outbox;
+        this.monitor = new ProgressMonitor(clock);
+        this.loop = new WorkLoop("transfer-writer", AFTER_FAILURE, STOP, this::runOnce, this::end);
+        loop.start();
+    }
+
+    /**
+     * Accepts a transfer: when the answer comes it is durable. It fails with {@link TransferRefusedException}, or with
+     * {@link DatabaseException} when it is not known whether it was accepted: then ask again with the same idempotency
+     * key.
+     *
+     * @param view the sender's account as a node sees it
+     */
+    public CompletionStage<Acceptance> accept(TransferRequest request, AccountView view) {
+        CompletableFuture<Acceptance> answer = new CompletableFuture<>();
+        put(new WriterCommand.Accept(request, view, answer));
+        return answer;
+    }
+
+    /** Open transfers of the current network. */
+    public int openCount() {
+        return openCount;
+    }
+
+    /** Transfers accepted since the start. */
+    public long acceptedCount() {
+        return acceptedCount.sum();
+    }
+
+    /** How transfers ended that this process followed. */
+    public OutcomeCounts outcomeCounts() {
+        return outcomeCounts;
+    }
+
+    /** Whether other processes may serve the same transfers. */
+    public boolean isShared() {
+        return leaseStore.isShared();
+    }
+
+    /** Gets a report at least every second while the writer thread works. */
+    public ProgressMonitor progress() {
+        return monitor;
+    }
+
+    /** Runs work on the writer thread, and waits for its result. */
+    public <T> T call(BlockHash network, Function<WriterState, T> work) {
+        return WriterReplies.await(submit(network, work));
+    }
+
+    /** The same without a result. */
+    public void run(BlockHash network, Consumer<WriterState> work) {
+        call(network, current -> {
+            work.accept(current);
+            return true;
+        });
+    }
+
+    /** Queues work for the writer thread, which passes it the state of that network. */
+    public <T> CompletableFuture<T> submit(BlockHash network, Function<WriterState, T> work) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        put(new WriterCommand.Task<>(network, work, answer));
+        return answer;
+    }
+
+    /**
+     * Replaces the stored data on the writer thread and discards the state in memory. Waits without a timeout, so that
+     * the outcome is always known.
+     *
+     * @throws IOException as the work does
+     */
+    public <T> T exclusively(ExclusiveWork<T> work) throws IOException {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        put(new WriterCommand.Exclusive<>(work, answer));
+        return WriterReplies.awaitWithoutTimeout(answer);
+    }
+
+    /** The name under which this process holds its accounts; null while it holds none. For the writer thread. */
+    public @Nullable ReplicaId replica() {
+        return replica;
+    }
+
+    /** Finishes the current commit and stops. Open transfers resume at the next start. */
+    @Override
+    public void close() {
+        loop.close();
+    }
+
+    private void put(WriterCommand command) {
+        if (loop.isClosed() || !queue.offer(command)) {
+            command.fail(new RejectedExecutionException("the wallet is stopping, or has too many requests waiting"));
+        } else if (ended && queue.remove(command)) {
+            command.fail(new RejectedExecutionException("the wallet is stopping"));
+        }
+    }
+
+    private void runOnce() throws InterruptedException {
+        monitor.report();
+        WriterCommand first =
+                queue.poll(leaseStore.isShared() ? FOREIGN_POLL_MILLIS : IDLE_POLL_MILLIS, TimeUnit.MILLISECONDS);
+        synchroniseReplicas();
+        if (first != null) {
+            List<WriterCommand> commands = new ArrayList<>(MAX_BATCH);
+            commands.add(first);
+            queue.drainTo(commands, MAX_BATCH - 1);
+            serve(commands);
+        }
+    }
+
+    private void end() {
+        leave();
+        ended = true;
+        for (WriterCommand left = queue.poll(); left != null; left = queue.poll()) {
+            left.fail(new RejectedExecutionException("the wallet is stopping"));
+        }
+    }
+
+    /** Renews the lease and loads the requests that other replicas accepted for accounts held here. */
+    private void synchroniseReplicas() {
+        WriterState current = state;
+        if (current == null || !leaseStore.isShared()) {
+            return;
+        }
+        long now = clock.millis();
+        if (now - renewedMillis >= lease.toMillis() / RENEWALS_PER_LEASE) {
+            renewedMillis = now;
+            polledMillis = now;
+            guarded(List.of(), () -> {
+                current.loader().renewLease();
+                advanceForeignRequests(current);
+            });
+        } else if (now - polledMillis >= FOREIGN_POLL_MILLIS) {
+            polledMillis = now;
+            guarded(List.of(), () -> advanceForeignRequests(current));
+        }
+    }
+
+    private void advanceForeignRequests(WriterState current) {
+        outbox.add(current.sequencer().advance(current.loader().loadForeignRequests()));
+    }
+
+    /** Releases the accounts immediately. If the database is unavailable, the lease expires instead. */
+    private void leave() {
+        ReplicaId left = replica;
+        replica = null;
+        if (left != null) {
+            try {
+                leaseStore.leave(left);
+            } catch (DatabaseException e) {
+                LOG.info("could not release this replica's accounts; they become free when its lease expires", e);
+            }
+        }
+    }
+
+    /** Consecutive requests for the same network share a commit. Tasks keep their order between them. */
+    private void serve(List<WriterCommand> commands) {
+        List<WriterCommand.Accept> run = new ArrayList<>();
+        for (WriterCommand command : commands) {
+            switch (command) {
+                case WriterCommand.Accept accept -> {
+                    if (!run.isEmpty()
+                            && !run.getFirst()
+                                    .request()
+                                    .network()
+                                    .equals(accept.request().network())) {
+                        flush(run);
+                    }
+                    run.add(accept);
+                }
+                case WriterCommand.Task<?> task -> {
+                    flush(run);
+                    guarded(List.of(task), () -> task.run(stateOf(task.network())));
+                }
+                case WriterCommand.Exclusive<?> exclusive -> {
+                    flush(run);
+                    state = null;
+                    exclusive.run();
+                }
+            }
+        }
+        flush(run);
+        WriterState current = state;
+        openCount = current == null ? 0 : current.open().count();
+    }
+
+    /** Accepts the collected requests in one commit. */
+    private void flush(List<WriterCommand.Accept> run) {
+        guarded(run, () -> acceptAll(run));
+        run.clear();
+    }
+
+    private void guarded(List<? extends WriterCommand> commands, Runnable work) {
+        try {
+            work.run();
+        } catch (RequestTakenException e) {
+            // Nothing was written, but the state in memory has changed.
+            state = null;
+            commands.forEach(command -> command.fail(e));
+        } catch (RuntimeException | Error e) {
+            // Memory may be ahead of the store now: read it again before the next command. An Error too must not end
+            // this thread, on which every request waits.
+            state = null;
+            LOG.error("could not write transfers; reloading them from the database", e);
+            RuntimeException failure = e instanceof RuntimeException already
+                    ? already
+                    : new IllegalStateException("the wallet could not process this request", e);
+            commands.forEach(command -> command.fail(failure));
+        }
+    }
+
+    private WriterState stateOf(BlockHash network) {
+        WriterState current = state;
+        if (current == null || !current.journal().network().equals(network)) {
+            leave();
+            ReplicaId fresh = ReplicaId.fresh();
+            replica = fresh;
+            AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
+            current = WriterState.load(
+                    new TransferJournal(network, store, fresh, ids, clock, outcomeCounts),
+                    leases,
+                    store,
+                    reconciliation,
+                    signer);
+            state = current;
+        }
+        return current;
+    }
+
+    private void acceptAll(List<WriterCommand.Accept> accepts) {
+        if (accepts.isEmpty()) {
+            return;
+        }
+        try {
+            acceptTogether(accepts);
+        } catch (RequestTakenException | RejectedRowException e) {
+            // Retries each request alone after a conflict with another replica, a decided approval or a rejected row.
+            // Nothing was written or answered yet.
+            state = null;
+            if (accepts.size() == 1) {
+                guarded(accepts, () -> acceptTogether(accepts));
+            } else {
+                accepts.forEach(accept -> guarded(List.of(accept), () -> acceptAll(List.of(accept))));
+            }
+        }
+    }
+
+    private void acceptTogether(List<WriterCommand.Accept> accepts) {
+        BlockHash network = accepts.getFirst().request().network();
+        WriterState current = stateOf(network);
+        List<TransferRequest> requests =
+                accepts.stream().map(WriterCommand.Accept::request).toList();
+        current.loader()
+                .claim(requests.stream().map(request -> request.from().key()).toList());
+        IdempotencyKeys keys = new IdempotencyKeys(store, network, requests);
+        List<Transition> requested = new ArrayList<>();
+        Map<CompletableFuture<Acceptance>, Acceptance> answers = new HashMap<>();
+        Map<CompletableFuture<Acceptance>, TransferRefusedException> refusals = new HashMap<>();
+        for (WriterCommand.Accept accept : accepts) {
+            try {
+                answers.put(accept.answer(), acceptOne(current, accept, requested, keys));
+            } catch (TransferRefusedException e) {
+                // Wait for the commit. If it fails, this request is checked again alone and may be accepted.
+                refusals.put(accept.answer(), e);
+            }
+        }
+        List<Transfer> signed = current.sequencer().commitRequested(requested);
+        acceptedCount.add(requested.size());
+        answers.forEach(CompletableFuture::complete);
+        refusals.forEach(CompletableFuture::completeExceptionally);
+        outbox.add(signed);
+    }
+
+    private Acceptance acceptOne(
+            WriterState current, WriterCommand.Accept accept, List<Transition> requested, IdempotencyKeys keys) {
+        TransferRequest request = accept.request();
+        Optional<Transfer> earlier = keys.earlier(request);
+        if (earlier.isPresent()) {
+            return new Acceptance(earlier.get(), true);
+        }
+        String approval = request.approval();
+        if (approval != null && !store.isApproved(approval)) {
+            throw new TransferRefusedException(
+                    TransferRefusedException.NOT_APPROVED, "this transfer was refused meanwhile");
+        }
+        Transfer transfer = current.admission().request(request, accept.view());
+        requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));
+        keys.add(transfer);
+        return new Acceptance(transfer, false);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.rensa.wallet.transfer.writer;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Transfers that have not been checked against the chain since a takeover, or since they recognised a transaction.
+ * They may be in blocks that this process has read already. Owned by the writer thread.
+ */
+public final class UncheckedTransfers {
+
+    /** Signed, and to be compared with the chain. */
+    private final Map<TransferId, Transfer> unconfirmed = new LinkedHashMap<>();
+
+    /** Senders whose final transfers are to be compared with the chain. */
+    private final Set<PublicKey> senders = new HashSet<>();
+
+    public void addSender(PublicKey sender) {
+        senders.add(sender);
+    }
+
+    public void removeSender(PublicKey sender) {
+        senders.remove(sender);
+    }
+
+    /** Whether a nonce of this sender that looks free may be that of a lost final transfer. */
+    public boolean hasSender(PublicKey sender) {
+        return senders.contains(sender);
+    }
+
+    public List<PublicKey> senders() {
+        return List.copyOf(senders);
+    }
+
+    public void add(Transfer transfer) {
+        if (transfer.transaction() != null) {
+            unconfirmed.put(transfer.id(), transfer);
+        }
+    }
+
+    /** It made a step since, or was compared with the chain. */
+    public void remove(Transfer transfer) {
+        unconfirmed.remove(transfer.id());
+    }
+
+    public List<Transfer> unconfirmed() {
+        return List.copyOf(unconfirmed.values());
+    }
+
+    public boolean isUnconfirmed(Transfer transfer) {
+        return unconfirmed.containsKey(transfer.id());
+    }
+}

@@ -1,0 +1,14 @@
+package dev.rensa.wallet.transfer.writer;
+
+import java.io.Serial;
+
+/** The writer did not reply in time. The command may still be executed. */
+public final class WriterTimeoutException extends RuntimeException {
+
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    WriterTimeoutException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}
