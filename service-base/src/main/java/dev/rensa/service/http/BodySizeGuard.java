@@ -67,7 +67,8 @@ public class BodySizeGuard {
         if (declared > general.bytes()) {
             ProblemResponses.sendAndClose(context, limit.exceeded());
         } else if (declared > limit.bytes()) {
-            ProblemResponses.send(context, limit.exceeded());
+            // The header tells the client that it need not send the rest.
+            ProblemResponses.send(context, limit.exceeded().withHeader("Connection", "close"));
         } else {
             context.next();
         }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.http.BodySizeGuard;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -25,9 +26,6 @@ class SmallBodies {
     /** Runs after the body limit and the rate limit. */
     private static final int AFTER_THE_LIMITS = 0;
 
-    /** Maximum number of digits in a length. */
-    private static final int MAX_DIGITS = 4;
-
     private final BodyHandler reader = BodyHandler.create(false).setBodyLimit(MAX_BYTES);
 
     void install(@Observes Filters filters) {
@@ -36,7 +34,7 @@ class SmallBodies {
 
     private void read(RoutingContext request) {
         HttpServerRequest message = request.request();
-        if (!isSmallJson(message)) {
+        if (!isSmall(BodySizeGuard.declaredBytes(request)) || !isJsonSentAtOnce(message)) {
             request.next();
             return;
         }
@@ -49,21 +47,15 @@ class SmallBodies {
         reader.handle(request);
     }
 
-    private static boolean isSmallJson(HttpServerRequest message) {
+    private static boolean isJsonSentAtOnce(HttpServerRequest message) {
         String type = message.getHeader(HttpHeaders.CONTENT_TYPE);
-        String length = message.getHeader(HttpHeaders.CONTENT_LENGTH);
         return type != null
                 && type.regionMatches(true, 0, MediaType.APPLICATION_JSON, 0, MediaType.APPLICATION_JSON.length())
-                && length != null
-                && length.length() <= MAX_DIGITS
-                && length.chars().allMatch(Character::isDigit)
-                && !length.isEmpty()
-                && isSmall(Integer.parseInt(length))
                 && !message.headers().contains(HttpHeaders.EXPECT);
     }
 
     /** An empty body produces no data, so a later reader would wait forever. */
-    private static boolean isSmall(int length) {
+    private static boolean isSmall(long length) {
         return length > 0 && length <= MAX_BYTES;
     }
 }
