@@ -127,7 +127,8 @@ public final class ExplorerBench {
             String hash = chain.at(height).hash().toHex();
             heights.add(Long.toString(height));
             hashes.add(hash);
-            JsonNode first = explorer.client().get("/api/block/" + hash + "/txs").path(0);
+            JsonNode first =
+                    explorer.client().get("/api/block/" + hash + "/txs").path(0);
             ids.add(first.path("id").asText());
             addresses.add(first.path(i % 2 == 0 ? "sender" : "recipient").asText());
         }

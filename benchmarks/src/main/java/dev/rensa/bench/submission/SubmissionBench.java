@@ -60,7 +60,8 @@ public final class SubmissionBench {
             for (Format format : formats) {
                 int width = format.connections() * SENDERS_PER_CONNECTION;
                 measure(network, genesis, format, accounts.subList(first, first + width));
-                double perSecond = measure(network, genesis, format, accounts.subList(first + width, first + 2 * width));
+                double perSecond =
+                        measure(network, genesis, format, accounts.subList(first + width, first + 2 * width));
                 first += 2 * width;
                 report.add(Figure.of(
                         "f",

@@ -128,7 +128,8 @@ final class TransferStory {
                         + nodes.stream().map(this::whereTheTransactionIs).collect(Collectors.joining(", ")));
         printer.say("Transaction %s", transaction);
         printer.say(
-                "waits in the mempool of %s, %s after the wallet had signed it.", DemoStage.names(nodes), inSeconds(taken));
+                "waits in the mempool of %s, %s after the wallet had signed it.",
+                DemoStage.names(nodes), inSeconds(taken));
     }
 
     private void mineThePayment() {
@@ -175,13 +176,15 @@ final class TransferStory {
         Duration taken = await(
                 DemoStage.GOSSIP_LIMIT,
                 () -> among.stream().allMatch(node -> node.status().tip().equals(block)),
-                () -> "The block %s is not everywhere: %s".formatted(block, DemoStage.describe(among, StatusView::tip)));
+                () -> "The block %s is not everywhere: %s"
+                        .formatted(block, DemoStage.describe(among, StatusView::tip)));
         for (NodeClient node : among) {
             String holder =
                     node.transaction(transaction).map(TransactionView::block).orElse("no block");
             check(block.equals(holder), "On %s the transaction is in %s, not in %s", node, holder, block);
         }
-        printer.say("%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), DemoStage.names(among));
+        printer.say(
+                "%s found a block; %s after that %s had it.", stage.first(), inSeconds(taken), DemoStage.names(among));
         return block;
     }
 

@@ -93,8 +93,8 @@ public final class TrainingLoad {
         for (int i = 0; i < SINGLES_PER_SENDER; i++) {
             nodes.getFirst().submit(TransactionRequest.of(sender.pay(recipient), GENESIS.addressPrefix()));
         }
-        nodes.forEach(node ->
-                node.submit(Stream.generate(() -> sender.pay(recipient)).limit(BATCH).toList()));
+        nodes.forEach(node -> node.submit(
+                Stream.generate(() -> sender.pay(recipient)).limit(BATCH).toList()));
         for (int i = 0; i < PAYMENTS_PER_SENDER; i++) {
             wallet.transfer(payer, recipient.address(), 1, 1, UUID.randomUUID().toString());
         }

@@ -77,7 +77,9 @@ class ExplorerHttp implements HttpRules {
     public @Nullable ProblemException refusal(Throwable e) {
         return switch (e) {
             case JsonProcessingException json ->
-                new ProblemException(ExplorerProblem.INVALID_BODY, JsonProblems.of(json).rejection().detail());
+                new ProblemException(
+                        ExplorerProblem.INVALID_BODY,
+                        JsonProblems.of(json).rejection().detail());
             case WebApplicationException refused
             when refused.getResponse().getStatus() == 400 ->
                 new ProblemException(ExplorerProblem.BAD_REQUEST, "The request cannot be read.");

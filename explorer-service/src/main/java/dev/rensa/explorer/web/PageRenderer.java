@@ -96,7 +96,8 @@ class PageRenderer {
                 SampleNames.translated(names.now(), preferences.language()),
                 wallet.url().map(URI::toString).orElse(null));
         return preferences.respond(
-                status, page.setLocale(preferences.locale()).data("shell", shell).render());
+                status,
+                page.setLocale(preferences.locale()).data("shell", shell).render());
     }
 
     /**

@@ -19,7 +19,8 @@ class AdminSettingsTest {
     @Test
     void shouldObeyABrowserUnderAnAllowedNameWithTheKey() {
         assertThatCode(() -> guard.require(browser("explorer.example"), KEY)).doesNotThrowAnyException();
-        assertThatCode(() -> guard.require(browser("Explorer.example:8070"), KEY)).doesNotThrowAnyException();
+        assertThatCode(() -> guard.require(browser("Explorer.example:8070"), KEY))
+                .doesNotThrowAnyException();
         assertThatThrownBy(() -> guard.require(browser("explorer.example"), "another"))
                 .hasMessageContaining("admin key");
     }

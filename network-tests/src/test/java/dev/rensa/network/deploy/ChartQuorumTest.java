@@ -40,8 +40,9 @@ class ChartQuorumTest {
         assertThat(QUORUM.objects())
                 .filteredOn(object -> object.tree().toString().contains("points-validators"))
                 .singleElement()
-                .satisfies(nodes ->
-                        assertThat(nodes.pod().at("/spec/containers").toString()).doesNotContain("points-validators"));
+                .satisfies(
+                        nodes -> assertThat(nodes.pod().at("/spec/containers").toString())
+                                .doesNotContain("points-validators"));
     }
 
     @Test

@@ -42,7 +42,9 @@ class QuarkusManifestsIT {
                     .isEqualTo(container(ofChart).at("/" + probe + "/httpGet/path"));
             assertThat(container.at("/" + probe + "/httpGet/port").asInt()).isEqualTo(9000);
         }
-        assertThat(made.tree().findValues("emptyDir")).as("data outlives the pod").isEmpty();
+        assertThat(made.tree().findValues("emptyDir"))
+                .as("data outlives the pod")
+                .isEmpty();
         assertThat(made.at("/spec/serviceName")).isEqualTo(ofChart.at("/spec/serviceName"));
         assertThat(elements(container.path("ports")))
                 .as("ports of the machine are nobody's to take")

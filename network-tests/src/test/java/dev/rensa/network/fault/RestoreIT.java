@@ -62,7 +62,8 @@ class RestoreIT {
                 loseVolume(validators.get(i), i);
             }
 
-            String setting = run(first, "restore", backup()).split(SETTING + "=")[1].strip();
+            String setting =
+                    run(first, "restore", backup()).split(SETTING + "=")[1].strip();
             validators.forEach(node -> node.set(SETTING, setting));
             start(validators);
             Transaction next = pay(first, accounts.get(9));

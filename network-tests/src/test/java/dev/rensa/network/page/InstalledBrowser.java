@@ -22,7 +22,8 @@ final class InstalledBrowser implements AutoCloseable {
     InstalledBrowser(URI home) {
         PlaywrightAssertions.setDefaultAssertionTimeout(LONGEST_WAIT_MILLIS);
         this.page = chromium.browser()
-                .newPage(new Browser.NewPageOptions().setBaseURL(home.toString()).setLocale("en"));
+                .newPage(
+                        new Browser.NewPageOptions().setBaseURL(home.toString()).setLocale("en"));
         page.setDefaultTimeout(LONGEST_WAIT_MILLIS);
         watch(page);
     }

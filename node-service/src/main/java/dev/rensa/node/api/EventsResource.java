@@ -68,7 +68,10 @@ public class EventsResource {
                     String lastId) {
         // A proxy such as nginx would keep events back until its buffer is full.
         request.response().putHeader("X-Accel-Buffering", "no");
-        return stream.listen(EventType.parse(types), lastId, () -> request.connection().close())
+        return stream.listen(
+                        EventType.parse(types),
+                        lastId,
+                        () -> request.connection().close())
                 .map(message -> message.toEvent(sse));
     }
 }

@@ -36,7 +36,8 @@ final class MempoolRestore {
             unvalidated.add(saved.subList(start, Math.min(start + BATCH, saved.size())));
         }
         List.copyOf(unvalidated)
-                .forEach(batch -> writer.execute(() -> submit.accept(batch, admissions -> onValidated(batch, admissions))));
+                .forEach(batch ->
+                        writer.execute(() -> submit.accept(batch, admissions -> onValidated(batch, admissions))));
     }
 
     private void onValidated(List<Transaction> batch, List<Admission> admissions) {

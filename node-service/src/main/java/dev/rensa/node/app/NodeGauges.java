@@ -57,8 +57,14 @@ final class NodeGauges {
     }
 
     private void registerChain() {
-        gauge("rensa.chain.height", "Height of the canonical chain's tip", () -> chain.head().height());
-        gauge("rensa.chain.header.height", "Height of the best known header", () -> core.progress().headerHeight());
+        gauge(
+                "rensa.chain.height",
+                "Height of the canonical chain's tip",
+                () -> chain.head().height());
+        gauge(
+                "rensa.chain.header.height",
+                "Height of the best known header",
+                () -> core.progress().headerHeight());
         gauge(
                 "rensa.snapshot.base.height",
                 "Height of the snapshot that was or is being imported; 0 if there is none",
@@ -93,7 +99,11 @@ final class NodeGauges {
     private void registerMempool(Mempool mempool) {
         transactions("pending", () -> mempool.view().pending());
         transactions("queued", () -> mempool.view().queued());
-        gauge("rensa.mempool.bytes", "bytes", "Size of all waiting transactions", () -> mempool.view().bytes());
+        gauge(
+                "rensa.mempool.bytes",
+                "bytes",
+                "Size of all waiting transactions",
+                () -> mempool.view().bytes());
         gauge("rensa.mempool.limit", "bytes", "The setting rensa.mempool.max-bytes", mempool.limits()::maxBytes);
         gauge(
                 "rensa.mempool.minimum.fee",
@@ -193,7 +203,10 @@ final class NodeGauges {
 
     private void flag(String name, String description, Predicate<ConsensusRole> condition) {
         Optional<QuorumNode> quorum = node.logic.quorum;
-        gauge(name, description, () -> quorum.map(QuorumNode::standing).filter(condition).isPresent() ? 1 : 0);
+        gauge(
+                name,
+                description,
+                () -> quorum.map(QuorumNode::standing).filter(condition).isPresent() ? 1 : 0);
     }
 
     private void gauge(String name, String description, Supplier<Number> value) {

@@ -110,8 +110,8 @@ final class HeaderIntake {
         Optional<HeaderOutcome> refused = Optional.empty();
         for (int i = 0; i < offered.size() && refused.isEmpty(); i++) {
             int index = i;
-            refused =
-                    validate(offered.get(i), hashes.get(i), nowMillis).map(why -> new HeaderOutcome.Rejected(index, why));
+            refused = validate(offered.get(i), hashes.get(i), nowMillis)
+                    .map(why -> new HeaderOutcome.Rejected(index, why));
         }
         return refused;
     }

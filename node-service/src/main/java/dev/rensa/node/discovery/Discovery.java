@@ -136,8 +136,9 @@ public final class Discovery {
                         searches.compute(source, (_, last) -> last == null || last.isDone() ? search(source) : last))
                 .toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> searched = CompletableFuture.allOf(answers);
-        CompletableFuture<Void> inTime =
-                searched.isDone() ? searched : searched.copy().completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> inTime = searched.isDone()
+                ? searched
+                : searched.copy().completeOnTimeout(null, SOURCE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         return inTime.thenCompose(_ -> dialDue(admitNextRun))
                 .handleAsync(
                         (_, failure) -> {

@@ -58,7 +58,8 @@ public final class ExchangeSource implements CandidateSource {
         for (PeerAddress address : addresses) {
             Report before = reports.get(address);
             // The first sender keeps the slot, so a peer cannot take over addresses by repeating them.
-            Report after = before == null ? new Report(by.key(), group, now) : new Report(before.by(), before.group(), now);
+            Report after =
+                    before == null ? new Report(by.key(), group, now) : new Report(before.by(), before.group(), now);
             forget(address);
             if (before == null && senderOf(after).size() >= MAX_PER_SENDER) {
                 forget(senderOf(after).iterator().next());

@@ -59,11 +59,14 @@ public final class ProbeSource implements CandidateSource, AutoCloseable {
     public CompletionStage<List<PeerAddress>> find(Predicate<PeerAddress> leaveOut) {
         Queue<PeerAddress> open = new ConcurrentLinkedQueue<>();
         Multi<PeerAddress> targets = Multi.createFrom().iterable(() -> targets(leaveOut));
-        return ParallelTasks.run(targets, MAX_IN_FLIGHT, address -> answers(address).thenAccept(answered -> {
-                    if (answered) {
-                        open.add(address);
-                    }
-                }))
+        return ParallelTasks.run(
+                        targets,
+                        MAX_IN_FLIGHT,
+                        address -> answers(address).thenAccept(answered -> {
+                            if (answered) {
+                                open.add(address);
+                            }
+                        }))
                 .thenApply(_ -> List.copyOf(open));
     }
 

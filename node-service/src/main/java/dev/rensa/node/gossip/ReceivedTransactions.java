@@ -49,7 +49,11 @@ final class ReceivedTransactions {
     }
 
     ReceivedTransactions(
-            TransactionIntake intake, InstantSource clock, WantedTransactions requests, Listener listener, long secret) {
+            TransactionIntake intake,
+            InstantSource clock,
+            WantedTransactions requests,
+            Listener listener,
+            long secret) {
         this.intake = intake;
         this.clock = clock;
         this.requests = requests;

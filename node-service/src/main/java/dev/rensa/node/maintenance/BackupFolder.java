@@ -47,7 +47,8 @@ final class BackupFolder {
     /** Creates the folder if necessary, and keeps other writers out until the result is closed. */
     FileChannel lock() throws IOException {
         Files.createDirectories(folder);
-        FileChannel lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel lock =
+                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!tryLock(lock)) {
             lock.close();
             throw new MaintenanceException("Another backup is writing to " + folder + ". Wait until it has ended.");

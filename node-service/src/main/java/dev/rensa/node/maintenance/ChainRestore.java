@@ -113,9 +113,11 @@ public final class ChainRestore {
     /** Headers come first, as in a synchronisation: a block is stored only after its proof. */
     private Built build(RocksStorage storage) throws IOException {
         Genesis genesis = folder.genesis();
-        if (expected.filter(it -> !it.networkHash().equals(genesis.networkHash())).isPresent()) {
+        if (expected.filter(it -> !it.networkHash().equals(genesis.networkHash()))
+                .isPresent()) {
             throw new MaintenanceException("The backup belongs to the network " + genesis.networkHash()
-                    + ", but rensa.genesis-file names the network " + expected.orElseThrow().networkHash() + ".");
+                    + ", but rensa.genesis-file names the network "
+                    + expected.orElseThrow().networkHash() + ".");
         }
         VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
         Chain chain = Chain.open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE, consensus);
@@ -147,7 +149,8 @@ public final class ChainRestore {
 
     private void describe(Built built) {
         EpochState state = built.consensus().state();
-        progress.say("  network      " + built.genesis().name() + " (" + built.headers().network().toHex() + ")");
+        progress.say("  network      " + built.genesis().name() + " ("
+                + built.headers().network().toHex() + ")");
         progress.say("  epoch        " + state.epoch() + ", id "
                 + state.validators().epochId(state.epoch()).toHex());
         state.validators().keys().forEach(key -> progress.say("  validator    " + key.toHex()));

@@ -114,7 +114,8 @@ final class ProvenHeaders {
             certificates.removeLast();
         }
         certificates.add(certificate);
-        isLastCertificateOptional = !checksEveryCertificate && !Proposal.of(last).endsEpoch();
+        isLastCertificateOptional =
+                !checksEveryCertificate && !Proposal.of(last).endsEpoch();
     }
 
     /** Requires that all blocks so far are final. */

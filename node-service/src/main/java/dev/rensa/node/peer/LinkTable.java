@@ -184,8 +184,8 @@ public final class LinkTable {
         if (links.size() < limits.maxPeers() && inbound.size() < limits.maxInbound()) {
             return Optional.empty();
         }
-        Optional<PeerConnection> victim =
-                InboundEviction.chooseVictim(inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
+        Optional<PeerConnection> victim = InboundEviction.chooseVictim(
+                inbound.stream().map(LinkTable::place).toList(), AddressGroups.of(host));
         victim.ifPresent(other -> {
             links.remove(other.key(), other);
             dismiss(other, tooMany());

@@ -46,7 +46,9 @@ final class RestoreWatch {
      * @param offered the peer's unverified certificates
      */
     void received(List<BlockHeader> headers, Map<BlockHash, Certificate> offered) {
-        if (isAbandoned || headers.isEmpty() || !isAfterRestore(offered.get(headers.getLast().hash()))) {
+        if (isAbandoned
+                || headers.isEmpty()
+                || !isAfterRestore(offered.get(headers.getLast().hash()))) {
             return;
         }
         List<BlockHeader> unknown = headers.stream()

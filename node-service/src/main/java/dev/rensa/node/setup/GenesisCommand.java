@@ -139,8 +139,9 @@ final class GenesisCommand implements Callable<Integer> {
         Genesis genesis = genesis(keys, words);
         List<String> next = folder.write(genesis, secrets, words);
         PrintWriter out = command().getOut();
-        out.println("Created the network " + Printable.line(genesis.name()) + " (" + genesis.networkHash() + "). Validators: "
-                + keys.size() + ", accounts: " + genesis.allocations().size() + ".");
+        out.println("Created the network " + Printable.line(genesis.name()) + " (" + genesis.networkHash()
+                + "). Validators: " + keys.size() + ", accounts: "
+                + genesis.allocations().size() + ".");
         summary(genesis).forEach(line -> out.println("  " + line));
         out.println();
         next.forEach(out::println);

@@ -88,7 +88,8 @@ final class NetworkFolder {
     /** Writes the document as ConfigMaps, and returns the values that name them. */
     private String writeParts(String document, String name) {
         List<byte[]> parts = GenesisParts.split(document);
-        StringBuilder yaml = new StringBuilder("# Use kubectl create. These objects are too large for kubectl apply.\n");
+        StringBuilder yaml =
+                new StringBuilder("# Use kubectl create. These objects are too large for kubectl apply.\n");
         for (int i = 0; i < parts.size(); i++) {
             yaml.append("""
                 ---

@@ -88,7 +88,8 @@ final class ReceiptCommand implements Callable<Integer> {
             }
             if (restores.stream().map(ReceiptCommand::restore).anyMatch(restore -> restore.abandons(block))) {
                 out.println("The receipt is invalid: its block was lost when the ledger was restored. If the payment"
-                        + " became final again, a node has a new receipt for " + receipt.transaction().id() + ".");
+                        + " became final again, a node has a new receipt for "
+                        + receipt.transaction().id() + ".");
                 return INVALID;
             }
             describe(receipt.transaction(), block, genesis, out);

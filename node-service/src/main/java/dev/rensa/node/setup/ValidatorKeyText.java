@@ -59,7 +59,8 @@ final class ValidatorKeyText {
             }
             return key;
         } catch (InvalidAddressException e) {
-            throw new SetupException(place + " is mistyped: " + e.getMessage() + ". Ask its organisation for it again.");
+            throw new SetupException(
+                    place + " is mistyped: " + e.getMessage() + ". Ask its organisation for it again.");
         }
     }
 }

@@ -255,7 +255,9 @@ public final class SnapshotJoin {
     private void rootsProved(JoinPeer peer, BlockHash block, Optional<BucketRoots> proved) {
         if (proved.isEmpty()) {
             refuted(peer, block, "the bucket roots do not match the state root");
-        } else if (progress.state() == State.ROOTS && target.is(block) && chain.installer().mayImport()) {
+        } else if (progress.state() == State.ROOTS
+                && target.is(block)
+                && chain.installer().mayImport()) {
             imports.begin(block, proved.get());
             progressMillis = clock.millis();
             plan.restart(imports.done());
@@ -347,9 +349,7 @@ public final class SnapshotJoin {
             plan.stored(first, 1);
         } else {
             plan.partStored(
-                    first,
-                    roots.subList(0, partsHere),
-                    part.entries().getLast().stateKey());
+                    first, roots.subList(0, partsHere), part.entries().getLast().stateKey());
         }
     }
 

@@ -66,7 +66,8 @@ class RestartTest {
         try {
             assertThat(admission).isEqualTo(new Admission.Pending());
             assertThat(second.facts.nodeKey()).isEqualTo(first.facts.nodeKey());
-            assertThat(second.store.chain.head().hash()).isEqualTo(mined.getLast().hash());
+            assertThat(second.store.chain.head().hash())
+                    .isEqualTo(mined.getLast().hash());
             await(() -> second.logic.mempool.contains(waiting.id()));
         } finally {
             second.stop();

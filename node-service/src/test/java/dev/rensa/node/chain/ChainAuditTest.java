@@ -272,17 +272,14 @@ class ChainAuditTest {
                 batch.put(
                         Column.UNDO,
                         test.headKey(),
-                        Records.encodeUndo(
-                                List.of(new AccountState(TestNetwork.account(77), Amount.ofMon(1), 1))));
+                        Records.encodeUndo(List.of(new AccountState(TestNetwork.account(77), Amount.ofMon(1), 1))));
             }
         },
         BALANCE("the table of accounts does not match the blocks") {
             @Override
             void alter(ChainAuditTest test, StorageBatch batch) {
                 batch.put(
-                        Column.ACCOUNTS,
-                        TestNetwork.account(0).toBytes(),
-                        new Account(Amount.ofMon(1), 0).toStored());
+                        Column.ACCOUNTS, TestNetwork.account(0).toBytes(), new Account(Amount.ofMon(1), 0).toStored());
             }
         },
         ACCOUNT_FROM_NOWHERE("is unexpected") {

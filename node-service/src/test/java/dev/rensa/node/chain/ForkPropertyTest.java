@@ -95,7 +95,8 @@ class ForkPropertyTest {
         assertThat(StoredState.accounts(storage)).isEqualTo(expected.accounts());
         assertThat(chain.head().work()).isEqualTo(expected.work());
         expected.accounts()
-                .forEach((key, account) -> assertThat(Account.of(chain.account(key))).isEqualTo(account));
+                .forEach((key, account) ->
+                        assertThat(Account.of(chain.account(key))).isEqualTo(account));
         assertThat(supply(storage))
                 .isEqualTo(issued(tree.network().genesis(), chain.head().height()));
         assertThat(chain.missingBodies(0, Long.MAX_VALUE)).isEmpty();

@@ -48,7 +48,12 @@ public final class KillStory {
         try {
             LateWork late = new LateWork();
             int age = 0;
-            Chain chain = Chain.open(tree.network().genesis(), storage, 1_000, late, new ProofOfWork(tree.network().genesis()));
+            Chain chain = Chain.open(
+                    tree.network().genesis(),
+                    storage,
+                    1_000,
+                    late,
+                    new ProofOfWork(tree.network().genesis()));
             chain.whenStateRootIsComputed(() -> follow(chain));
             for (Block block : tree.blocks()) {
                 try {

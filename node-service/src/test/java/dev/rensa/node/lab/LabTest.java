@@ -41,8 +41,7 @@ class LabTest {
             new PriorityQueue<>(Comparator.comparingLong(Task::atMillis).thenComparingInt(Task::number));
     private final Heard node = new Heard();
     private final FakeLink transportLink = new FakeLink(1);
-    private final Lab lab =
-            new Lab(node, () -> Instant.ofEpochMilli(nowMillis), this::after, Random::new);
+    private final Lab lab = new Lab(node, () -> Instant.ofEpochMilli(nowMillis), this::after, Random::new);
 
     LabTest() {
         lab.whenHealed(() -> healed++);

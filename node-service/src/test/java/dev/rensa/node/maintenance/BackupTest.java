@@ -78,9 +78,10 @@ class BackupTest {
         byte[] certificate = node.source().certificates(1).getFirst().toBytes();
         HexFormat hex = HexFormat.of();
 
-        String content = "524e5346494e414c" + "0001" + node.chain().networkHash().toHex()
-                + hex.toHexDigits(block.size()) + hex.formatHex(block.toBytes())
-                + hex.toHexDigits((short) certificate.length) + hex.formatHex(certificate) + "00000000";
+        String content =
+                "524e5346494e414c" + "0001" + node.chain().networkHash().toHex()
+                        + hex.toHexDigits(block.size()) + hex.formatHex(block.toBytes())
+                        + hex.toHexDigits((short) certificate.length) + hex.formatHex(certificate) + "00000000";
 
         assertThat(hex.formatHex(Files.readAllBytes(file(1))))
                 .isEqualTo(content + hex.formatHex(Sha256.hash(hex.parseHex(content))));

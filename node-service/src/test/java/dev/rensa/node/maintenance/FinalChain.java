@@ -123,7 +123,10 @@ public final class FinalChain {
     Certificate certify(BlockHeader header) {
         EpochState state = consensus.state();
         Statement statement = new Statement(
-                state.validators().epochId(state.epoch()), Proposal.of(header).slot(), VoteKind.FINALIZE, header.hash());
+                state.validators().epochId(state.epoch()),
+                Proposal.of(header).slot(),
+                VoteKind.FINALIZE,
+                header.hash());
         List<Vote> votes = new ArrayList<>();
         Stream.of(FOUNDER, SECOND)
                 .filter(key -> state.validators().contains(key.publicKey()))

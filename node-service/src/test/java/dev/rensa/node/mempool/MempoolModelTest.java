@@ -177,7 +177,9 @@ class MempoolModelTest {
                 long left = account.balance().mon();
                 boolean unbroken = true;
                 for (PooledTransaction entry : ofSender(all, sender)) {
-                    unbroken = unbroken && entry.nonce() == nonce && entry.transaction().cost().mon() <= left;
+                    unbroken = unbroken
+                            && entry.nonce() == nonce
+                            && entry.transaction().cost().mon() <= left;
                     pending.put(entry.transaction().id(), unbroken);
                     nonce++;
                     left -= entry.transaction().cost().mon();

@@ -35,7 +35,11 @@ public final class PeerNode implements PeerEvents, AutoCloseable {
     public static final int MAX_BLOCK_BYTES = 4 << 20;
     public static final PeerLimits LIMITS = TestLimits.withBudgets(
             TestLimits.withTimes(PeerLimits.DEFAULT.withPeers(8, 6, 8), 1_000, 15_000, 45_000),
-            16, 1 << 20, 64L << 20, 64L << 20, 1_000_000);
+            16,
+            1 << 20,
+            64L << 20,
+            64L << 20,
+            1_000_000);
 
     private static final long AWAIT_SECONDS = 20;
 

@@ -95,8 +95,8 @@ class SendBudgetTest {
     /** These peers keep reading, but so slowly that no other peer would get a response for minutes. */
     @Test
     void shouldSoonDropSlowReadersWhileOthersWait() throws Exception {
-        PeerLimits limits =
-                TestLimits.withBudgets(TestLimits.withTimes(PeerNode.LIMITS, 10_000, 1_000, 8_000), 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
+        PeerLimits limits = TestLimits.withBudgets(
+                TestLimits.withTimes(PeerNode.LIMITS, 10_000, 1_000, 8_000), 16, 1 << 20, 64L << 20, BUDGET, 1_000_000);
         int stepMillis = 50;
         int bytesPerStep = ReadPace.MIN_BYTES_PER_SECOND / 2 * stepMillis / 1_000;
         int steps = 30_000 / stepMillis;

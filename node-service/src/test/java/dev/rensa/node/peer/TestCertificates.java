@@ -35,7 +35,8 @@ public final class TestCertificates {
 
     private TestCertificates() {}
 
-    public static Pair make(Path directory, String name) throws IOException, GeneralSecurityException, InterruptedException {
+    public static Pair make(Path directory, String name)
+            throws IOException, GeneralSecurityException, InterruptedException {
         Path store = directory.resolve(name + ".p12");
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")

@@ -27,7 +27,12 @@ public final class TestLimits {
 
     /** A copy with different memory and work limits. */
     public static PeerLimits withBudgets(
-            PeerLimits limits, int newInFlightMessages, long newInFlightBytes, long newReceiveBytes, long newSendBytes, int newWork) {
+            PeerLimits limits,
+            int newInFlightMessages,
+            long newInFlightBytes,
+            long newReceiveBytes,
+            long newSendBytes,
+            int newWork) {
         return new PeerLimits(
                 limits.maxPeers(),
                 limits.maxOutbound(),

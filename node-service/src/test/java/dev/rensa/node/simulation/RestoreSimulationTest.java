@@ -47,7 +47,8 @@ class RestoreSimulationTest {
             world.await("it votes again", () -> unlucky.height() > reached && unlucky.isDoingItsPart());
 
             assertThat(validators)
-                    .allMatch(node -> node.chain().canonicalHash(end).orElseThrow().equals(point.hash()));
+                    .allMatch(node ->
+                            node.chain().canonicalHash(end).orElseThrow().equals(point.hash()));
             assertThat(world.accused()).isEmpty();
             world.audit().checkVotes();
         });

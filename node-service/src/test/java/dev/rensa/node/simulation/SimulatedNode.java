@@ -151,7 +151,12 @@ final class SimulatedNode implements NodeListener {
             votes = genesis.quorum().map(_ -> new VotingConsensus(genesis, genesis.networkHash(), storage));
             chain = votes.map(consensus ->
                             Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot, consensus))
-                    .orElseGet(() -> Chain.open(genesis, storage, world.maxReorganisationDepth(), this::computeRoot, new ProofOfWork(genesis)));
+                    .orElseGet(() -> Chain.open(
+                            genesis,
+                            storage,
+                            world.maxReorganisationDepth(),
+                            this::computeRoot,
+                            new ProofOfWork(genesis)));
             trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
             mempool = new Mempool(chain, MempoolLimits.DEFAULT, this);

@@ -55,7 +55,10 @@ public final class JsonProblems {
     private static String validFields(@Nullable Collection<Object> names) {
         return names == null || names.isEmpty()
                 ? ""
-                : names.stream().map(String::valueOf).sorted().collect(Collectors.joining("`, `", "; valid are `", "`"));
+                : names.stream()
+                        .map(String::valueOf)
+                        .sorted()
+                        .collect(Collectors.joining("`, `", "; valid are `", "`"));
     }
 
     private static String expected(String field, @Nullable Class<?> type) {

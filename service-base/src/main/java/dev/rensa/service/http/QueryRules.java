@@ -38,7 +38,8 @@ public record QueryRules(Names names, BiPredicate<String, String> isEmpty, Probl
      */
     public void check(Set<String> declared, MultiMap query, boolean reads) {
         for (String given : query.names()) {
-            Optional<String> meant = declared.stream().filter(given::equalsIgnoreCase).findFirst();
+            Optional<String> meant =
+                    declared.stream().filter(given::equalsIgnoreCase).findFirst();
             if (declared.contains(given) || (meant.isPresent() && names == Names.ANY_CASE)) {
                 checkValues(meant.orElse(given), query.getAll(given));
             } else if (names == Names.STRICT && meant.isPresent()) {

@@ -123,13 +123,18 @@ public class Routes {
 
     private static Optional<Route> route(Method method) {
         return Stream.of(method.getAnnotations())
-                .flatMap(annotation -> Stream.ofNullable(annotation.annotationType().getAnnotation(HttpMethod.class)))
+                .flatMap(annotation ->
+                        Stream.ofNullable(annotation.annotationType().getAnnotation(HttpMethod.class)))
                 .findFirst()
                 .map(verb -> new Route(
                         verb.value(),
                         template(method),
-                        nearest(method, Consumes.class).map(types -> List.of(types.value())).orElse(List.of()),
-                        nearest(method, Produces.class).map(types -> List.of(types.value())).orElse(List.of()),
+                        nearest(method, Consumes.class)
+                                .map(types -> List.of(types.value()))
+                                .orElse(List.of()),
+                        nearest(method, Produces.class)
+                                .map(types -> List.of(types.value()))
+                                .orElse(List.of()),
                         query(method),
                         method.isAnnotationPresent(Administrative.class)));
     }

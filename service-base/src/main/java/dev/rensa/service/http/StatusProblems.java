@@ -68,8 +68,9 @@ public class StatusProblems {
     /** The framework reports 404 for some paths that exist, and 405 for some that do not. */
     private ProblemException noRoute(int status, RoutingContext context) {
         String path = context.normalizedPath();
-        boolean lacksMethod =
-                routes.at(path).isEmpty() ? status == 405 && !rules.isApi(path) : served(context).isEmpty();
+        boolean lacksMethod = routes.at(path).isEmpty()
+                ? status == 405 && !rules.isApi(path)
+                : served(context).isEmpty();
         return lacksMethod
                 ? MethodGuard.notAllowed(routes.allowed(path))
                 : new ProblemException(HttpProblem.NOT_FOUND, "this path does not exist: see /q/openapi");

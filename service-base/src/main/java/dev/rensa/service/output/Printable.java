@@ -24,6 +24,7 @@ public final class Printable {
 
     /** The text with all lines after the first indented, so that it stays one entry of a log. */
     static String entry(String text) {
-        return String.join("\n\t", LINE_END.splitAsStream(text).map(Printable::line).toList());
+        return String.join(
+                "\n\t", LINE_END.splitAsStream(text).map(Printable::line).toList());
     }
 }

@@ -1,6 +1,5 @@
 package dev.rensa.service.request;
 
-
 /**
  * The codes of invalid requests. A service produces its own bean if it has other codes than {@code malformed-request}.
  *

@@ -70,7 +70,7 @@ class AccessWiring {
     void warnIfOpen(@Observes StartupEvent event, KeyRing ring) {
         if (ring.isOpen()) {
             LOG.warn("no API key is configured: only local requests are accepted, and any local process can "
-                            + "spend. Create a key with POST /keys or set rensa.wallet.access.admin-key");
+                    + "spend. Create a key with POST /keys or set rensa.wallet.access.admin-key");
         }
     }
 

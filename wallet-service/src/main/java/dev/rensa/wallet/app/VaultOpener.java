@@ -45,7 +45,8 @@ final class VaultOpener {
             MasterSecret former =
                     expanded.map(MasterSecret::ofPassphrase).orElseGet(() -> MasterSecret.ofFile(generated));
             Vault vault = Vault.open(store, Optional.of(former), random, clock);
-            LOG.warn("the vault is not sealed with rensa.wallet.passphrase as it is written, because an earlier version "
+            LOG.warn(
+                    "the vault is not sealed with rensa.wallet.passphrase as it is written, because an earlier version "
                             + "changed its dollar signs. Keep the setting until you have sent the passphrase to "
                             + "POST /vault/passphrase");
             return vault;
@@ -75,7 +76,7 @@ final class VaultOpener {
         if (vault.filter(known -> known.source().equals(MasterSecret.Passphrase.SOURCE))
                 .isPresent()) {
             LOG.warn("the wallet starts locked: transfers wait until an administrator sends the passphrase "
-                            + "to POST /vault/unlock");
+                    + "to POST /vault/unlock");
             return Optional.empty();
         }
         Path generated = directory.resolve(GENERATED_SECRET);
@@ -85,9 +86,11 @@ final class VaultOpener {
         }
         if (!Files.exists(generated)) {
             MasterSecret.generate(generated, random);
-            LOG.warnf("no master secret is configured: generated one in %s, readable only by its owner. Back"
+            LOG.warnf(
+                    "no master secret is configured: generated one in %s, readable only by its owner. Back"
                             + " it up separately from the database: the wallets cannot be decrypted without it. For "
-                            + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase", generated);
+                            + "production, set rensa.wallet.master-secret-file or rensa.wallet.passphrase",
+                    generated);
         }
         return Optional.of(MasterSecret.ofFile(generated));
     }

@@ -222,7 +222,9 @@ public final class Nodes {
     private void record(NodeHealth judged) {
         NodeHealth before = health.put(judged.url(), judged);
         if (before == null || before.state() != judged.state()) {
-            LOG.infof("node %s is %s%s", judged.url(), judged.state().code(), judged.usable() ? "" : ": " + judged.reason());
+            LOG.infof(
+                    "node %s is %s%s",
+                    judged.url(), judged.state().code(), judged.usable() ? "" : ": " + judged.reason());
         }
     }
 
@@ -251,7 +253,8 @@ public final class Nodes {
             Optional<Network> found = describeNetwork(candidate);
             if (found.isPresent()) {
                 network = found.get();
-                LOG.infof("the network is %s, %s", found.get().name(), found.get().hash());
+                LOG.infof(
+                        "the network is %s, %s", found.get().name(), found.get().hash());
                 return;
             }
         }

@@ -216,7 +216,9 @@ public final class Dispatcher {
         OptionalLong next = retries.next(attempts, now);
         if (next.isEmpty()) {
             dead.increment();
-            LOG.warnf("giving up on webhook %s, event %s, after %s attempts (%s)", delivery.webhook(), delivery.sequence(), attempts, result);
+            LOG.warnf(
+                    "giving up on webhook %s, event %s, after %s attempts (%s)",
+                    delivery.webhook(), delivery.sequence(), attempts, result);
         }
         return new Delivery(
                 delivery.webhook(),

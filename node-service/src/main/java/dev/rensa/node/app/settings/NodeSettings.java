@@ -70,7 +70,8 @@ public final class NodeSettings {
     }
 
     /** The settings of the peer transport. {@code network} is the hash of block 0. */
-    public static PeerTransportConfig transport(NodeConfig config, BlockHash network, int maxBlockBytes, NodeFacts facts) {
+    public static PeerTransportConfig transport(
+            NodeConfig config, BlockHash network, int maxBlockBytes, NodeFacts facts) {
         NodeConfig.Peer peer = config.peer();
         try {
             return new PeerTransportConfig(

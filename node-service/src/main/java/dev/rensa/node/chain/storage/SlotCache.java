@@ -20,8 +20,7 @@ public final class SlotCache<K, V> {
         this.slots = new AtomicReferenceArray<>(1 << bits);
     }
 
-    public @Nullable
-    V get(K key) {
+    public @Nullable V get(K key) {
         Slot<K, V> slot = slots.getAcquire(index(key));
         return slot != null && slot.key.equals(key) ? slot.value : null;
     }

@@ -219,8 +219,7 @@ public enum FrameType {
     }
 
     /** The response type; null if this is not a request. */
-    public @Nullable
-    FrameType answer() {
+    public @Nullable FrameType answer() {
         return ANSWERS.get(this);
     }
 

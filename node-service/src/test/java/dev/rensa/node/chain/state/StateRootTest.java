@@ -113,7 +113,8 @@ class StateRootTest {
         TestNetwork network = TestNetwork.ofAccounts(3, 3);
         ModelChain model = new ModelChain(network.genesis());
         LateWork background = new LateWork();
-        Chain chain = Chain.open(network.genesis(), new InMemoryStorage(), 100, background, new ProofOfWork(network.genesis()));
+        Chain chain = Chain.open(
+                network.genesis(), new InMemoryStorage(), 100, background, new ProofOfWork(network.genesis()));
         List<Block> blocks = model.mineMany(model.block0(), account(8), 5);
         List<Long> heights = new ArrayList<>();
         chain.whenStateRootIsComputed(() -> {

@@ -51,7 +51,8 @@ class PeerBudgetTest {
      */
     @Test
     void shouldHoldAllPeersTogetherToOneBudget() throws Exception {
-        PeerLimits patient = TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
+        PeerLimits patient =
+                TestLimits.withBudgets(PeerNode.LIMITS, 16, 1 << 20, (40L << 20) + 1_024, 64L << 20, 1_000_000);
         restart(patient);
         int long9 = 9 << 20;
         List<Wire> wires = new ArrayList<>();

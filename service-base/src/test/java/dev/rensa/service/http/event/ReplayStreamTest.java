@@ -139,7 +139,9 @@ class ReplayStreamTest {
 
     @Test
     void shouldSayWhyAnIdIsNotOfThisStart() {
-        assertThat(connect(PEERS, "999-1", 1).events()).extracting(SseMessage::text).containsExactly("restarted");
+        assertThat(connect(PEERS, "999-1", 1).events())
+                .extracting(SseMessage::text)
+                .containsExactly("restarted");
         assertThat(connect(PEERS, "x", 1).events()).extracting(SseMessage::text).containsExactly("unknown-id");
     }
 

@@ -46,7 +46,8 @@ public final class PaymentReader {
         this.validBlocks = validBlocks;
     }
 
-    public PreparedTransfer transfer(Wallet wallet, RequestBodies.NewTransfer body, @Nullable String key, String actor) {
+    public PreparedTransfer transfer(
+            Wallet wallet, RequestBodies.NewTransfer body, @Nullable String key, String actor) {
         return transfer(wallet, body, key, actor, null);
     }
 

@@ -59,7 +59,8 @@ public class PlainText {
             String text = StringDeserializer.instance.deserialize(parser, context);
             if (text != null && isForbidden(text)) {
                 String field = parser.currentName();
-                throw ProblemException.malformed((field == null ? "a text " : "the field `" + field + "` ") + FORBIDDEN);
+                throw ProblemException.malformed(
+                        (field == null ? "a text " : "the field `" + field + "` ") + FORBIDDEN);
             }
             return text;
         }

@@ -82,5 +82,6 @@ public final class AccessViews {
      * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record AuditPage(List<AuditView> entries, @Nullable String next) {}
+    public record AuditPage(
+            List<AuditView> entries, @Nullable String next) {}
 }

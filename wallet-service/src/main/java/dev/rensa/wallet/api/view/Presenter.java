@@ -45,8 +45,7 @@ public final class Presenter {
     }
 
     /** Height up to which the wallet has read the chain; null before its first poll. */
-    public @Nullable
-    Long followedHeight() {
+    public @Nullable Long followedHeight() {
         long height = followedHeight.getAsLong();
         return height < 0 ? null : height;
     }

@@ -140,7 +140,8 @@ public final class Views {
      * @param next give it as {@code before} to get the next page; absent on the last page
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record PayoutList(List<PayoutView> payouts, @Nullable String next) {}
+    public record PayoutList(
+            List<PayoutView> payouts, @Nullable String next) {}
 
     /**
      * A page of a payout's report, in the order of its lines.

@@ -145,7 +145,9 @@ final class BlockApplier {
         if (!state.leases().holds(ended.sender())) {
             return;
         }
-        LOG.warnf("transfer %s was marked as %s, but it was mined at height %s", ended.id(), ended.state().code(), block.height());
+        LOG.warnf(
+                "transfer %s was marked as %s, but it was mined at height %s",
+                ended.id(), ended.state().code(), block.height());
         endRival(state.journal(), ended, transaction.nonce());
         state.journal()
                 .step(

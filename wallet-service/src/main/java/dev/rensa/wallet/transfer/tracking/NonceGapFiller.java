@@ -136,7 +136,9 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         if (least > maxFee) {
-            LOG.debugf("nodes require %s mon for transfer %s, which offers %s; the limit is %s", requiredFee, transfer.id(), transfer.highestFee(), maxFee);
+            LOG.debugf(
+                    "nodes require %s mon for transfer %s, which offers %s; the limit is %s",
+                    requiredFee, transfer.id(), transfer.highestFee(), maxFee);
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));

@@ -52,7 +52,9 @@ public final class NonceMismatch {
             journal.step(transfer, transfer.waiting(Transfer.RECONCILING, why, journal.now()), "held: " + why);
         }
         if (!silent.isEmpty()) {
-            LOG.warnf("holding %s transfers of %s because the nodes and the database disagree about its transactions", silent.size(), sender);
+            LOG.warnf(
+                    "holding %s transfers of %s because the nodes and the database disagree about its transactions",
+                    silent.size(), sender);
         }
     }
 }

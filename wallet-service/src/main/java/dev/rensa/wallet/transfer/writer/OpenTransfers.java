@@ -84,8 +84,7 @@ public final class OpenTransfers {
         byId.values().forEach(transfer -> queue(transfer.sender()).add(transfer));
     }
 
-    public @Nullable
-    Transfer current(TransferId id) {
+    public @Nullable Transfer current(TransferId id) {
         return byId.get(id);
     }
 

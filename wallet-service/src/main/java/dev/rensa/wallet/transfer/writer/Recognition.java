@@ -56,8 +56,7 @@ public final class Recognition {
         }
     }
 
-    public @Nullable
-    DivergenceNotice lastDivergence() {
+    public @Nullable DivergenceNotice lastDivergence() {
         return last;
     }
 
@@ -173,7 +172,9 @@ public final class Recognition {
                 .holderOf(found.nonce())
                 .filter(holder -> !holder.id().equals(transfer.id()));
         if (rival.isEmpty()) {
-            LOG.warnf("transfer %s is not paid again: it was signed as transaction %s, which the database did not know", transfer.id(), found.id());
+            LOG.warnf(
+                    "transfer %s is not paid again: it was signed as transaction %s, which the database did not know",
+                    transfer.id(), found.id());
             journal.adopt(transfer, found);
         } else if (transfer.state() != TransferState.REQUESTED) {
             // It gives up its own nonce, because the rival may be waiting for that one.

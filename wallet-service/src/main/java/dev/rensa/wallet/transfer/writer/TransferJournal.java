@@ -161,7 +161,8 @@ public final class TransferJournal {
     }
 
     /** Makes all steps durable together with the blocks that caused them. */
-    public void commit(long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income, Findings findings) {
+    public void commit(
+            long forkHeight, List<FollowedBlock> connected, BigInteger bestWork, Income income, Findings findings) {
         store.recordBlocks(
                 replica, network, forkHeight, connected, bestWork, income, findings, List.copyOf(uncommitted));
         committed();
