@@ -1,5 +1,6 @@
 package dev.rensa.node.fuzz;
 
+import dev.rensa.node.api.BatchFuzz;
 import dev.rensa.node.discovery.BeaconFuzz;
 import dev.rensa.node.gossip.CompactBlockFuzz;
 import dev.rensa.node.maintenance.BackupFileFuzz;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 @SuppressWarnings("ImmutableEnumChecker") // Its functions are method references, which keep nothing.
 enum FuzzTarget {
     TRANSACTION(TransactionFuzz.class, TransactionFuzz::fuzzerTestOneInput, PeerSeeds::transactions),
+    BATCH(BatchFuzz.class, BatchFuzz::fuzzerTestOneInput, BatchFuzz::seeds),
     HEADER(HeaderFuzz.class, HeaderFuzz::fuzzerTestOneInput, PeerSeeds::headers),
     BLOCK(BlockFuzz.class, BlockFuzz::fuzzerTestOneInput, PeerSeeds::blocks),
     GENESIS(GenesisFuzz.class, GenesisFuzz::fuzzerTestOneInput, GenesisFuzz::seeds),

@@ -91,6 +91,7 @@ public final class Transaction {
     }
 
     private static TransferBody readBody(ByteReader reader) {
+        // R-T1: the version is known.
         int version = reader.readU8();
         if (version != VERSION) {
             throw new MalformedException(
@@ -102,6 +103,7 @@ public final class Transaction {
         long nonce = reader.readU63();
         PublicKey recipient = reader.readFixed(PublicKey.LENGTH, PublicKey::of);
         Amount amount = Amount.ofMon(reader.readU63());
+        // R-T4: the amount is positive, and amount and fee have a sum.
         if (amount.isZero()) {
             throw new MalformedException(RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon");
         }
@@ -111,6 +113,7 @@ public final class Transaction {
                     RejectionReason.AMOUNT_OUT_OF_RANGE, "amount and fee together exceed 2^63 - 1 mon");
         }
         long validUntil = reader.readU63();
+        // R-T7: the memo is short, and canonical UTF-8.
         int memoLength = reader.readU16();
         if (memoLength > Memo.MAX_BYTES) {
             throw new MalformedException(
@@ -198,7 +201,7 @@ public final class Transaction {
         return isSignedFor(network, Schnorr::verify);
     }
 
-    /** Checks the signature with the given verifier. */
+    /** R-T8: checks the signature with the given verifier. */
     public boolean isSignedFor(BlockHash network, SignatureVerifier verifier) {
         byte[] message = TransactionDigest.message(network, encoded, encoded.length - Signature.LENGTH);
         return verifier.verify(body.sender(), message, signature());

@@ -1,0 +1,62 @@
+package dev.rensa.network.document;
+
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Rules for the main sources of all modules together. */
+class SourceTreeTest {
+
+    private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
+    private static final int MAX_FILES = 35;
+
+    @Test
+    void shouldKeepPackagesSmall() throws IOException {
+        assertThat(sources().stream().collect(groupingBy(Path::getParent)))
+                .allSatisfy((folder, files) ->
+                        assertThat(files.size()).as("files in %s", folder).isLessThanOrEqualTo(MAX_FILES));
+    }
+
+    /** Resources of different services may share a name, because it is their tag in the OpenAPI documents. */
+    @Test
+    void shouldUseAClassNameOnce() throws IOException {
+        assertThat(sources().stream().map(file -> file.getFileName().toString()))
+                .filteredOn(name -> !name.equals("package-info.java") && !name.endsWith("Resource.java"))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldLogThroughOneApi() throws IOException {
+        assertThat(sources()).noneMatch(file -> contains(file, "System.getLogger("));
+    }
+
+    private static boolean contains(Path file, String text) {
+        try {
+            return Files.readString(file).contains(text);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static List<Path> sources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> modules = Files.list(ROOT)) {
+            for (Path folder : modules.map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(folder)) {
+                    files.filter(Files::isRegularFile).forEach(sources::add);
+                }
+            }
+        }
+        assertThat(sources).isNotEmpty();
+        return sources;
+    }
+}
