@@ -21,7 +21,6 @@ public final class RestLabNode implements LabNode {
     /** A node searches two minutes at most. */
     private static final Duration MINING = Duration.ofSeconds(130);
 
-    private final URI url;
     private final NodeCalls calls;
     private final NodeCalls miningCalls;
 
@@ -40,7 +39,6 @@ public final class RestLabNode implements LabNode {
      * @param adminKey key for administrative calls; none for nodes that accept local calls
      */
     public RestLabNode(URI url, Duration connectTimeout, Duration answerTimeout, Optional<String> adminKey) {
-        this.url = url;
         this.calls = new NodeCalls(url, answerTimeout);
         this.miningCalls = new NodeCalls(url, MINING);
         ClientRequestFilter bringKey =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreIT {
 
     private static final int VALIDATORS = 4;
-    private static final Duration BOUND = Duration.ofSeconds(120);
+    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final List<String> BACK_SOON = List.of("-XX:TieredStopAtLevel=1");
     private static final String SETTING = "rensa.trusted-block";
 
@@ -63,7 +63,7 @@ class RestoreIT {
             }
 
             String setting =
-                    run(first, "restore", backup()).split(SETTING + "=")[1].strip();
+                    run(first, "restore", backup()).split(SETTING + "=", -1)[1].strip();
             validators.forEach(node -> node.set(SETTING, setting));
             start(validators);
             Transaction next = pay(first, accounts.get(9));

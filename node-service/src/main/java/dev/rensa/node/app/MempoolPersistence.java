@@ -5,6 +5,7 @@ import dev.rensa.node.app.thread.WriterThread;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Keeps the mempool across restarts. */
 final class MempoolPersistence implements AutoCloseable {
@@ -32,9 +33,13 @@ final class MempoolPersistence implements AutoCloseable {
         restore.begin(file.load(), joined, logic.core::submit);
     }
 
-    /** Requests a save without waiting. An overloaded writer skips it. From any thread. */
+    /** Requests a save. It waits while the writer's queue is full. From any thread. */
     void saveSoon() {
-        writer.offer(saver::saveIfChanged);
+        try {
+            writer.execute(saver::saveIfChanged);
+        } catch (RejectedExecutionException _) {
+            // The node is stopping, and the writer's last task saves the mempool.
+        }
     }
 
     /** The writer's last task. */

@@ -2,24 +2,46 @@ package dev.rensa.node.app;
 
 import static io.quarkus.scheduler.Scheduled.ConcurrentExecution.SKIP;
 
+import dev.rensa.node.app.SchedulerFallback.Job;
 import dev.rensa.node.app.settings.NodeConfig;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ApplicationNotRunning;
+import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The periodic jobs of the service. Each runs only while the node does, and never twice at once. */
 @Singleton
 class NodeJobs {
 
+    private static final int SAVE_SECONDS = 10;
+    private static final int CHECK_SECONDS = 5;
+    private static final int LOG_SECONDS = 10;
+
     private final RunningNode node;
     private final EnvironmentCheck environment;
     private final SyncLog syncLog;
 
-    NodeJobs(RunningNode node, NodeConfig config) {
+    NodeJobs(RunningNode node, NodeConfig config, Vertx vertx) {
         this.node = node;
         this.environment = new EnvironmentCheck(node, config.dataDir());
         this.syncLog = new SyncLog(node.logic.core::progress);
+        SchedulerFallback fallback = new SchedulerFallback(
+                InstantSource.system(),
+                List.of(
+                        new Job(config.discovery().interval(), this::searchPeers),
+                        new Job(Duration.ofSeconds(SAVE_SECONDS), this::saveMempool),
+                        new Job(Duration.ofSeconds(CHECK_SECONDS), this::checkEnvironment),
+                        new Job(Duration.ofSeconds(LOG_SECONDS), this::logSync)));
+        vertx.setPeriodic(
+                1_000,
+                _ -> vertx.executeBlocking(() -> {
+                    fallback.tick();
+                    return true;
+                }));
     }
 
     @Scheduled(
@@ -35,8 +57,8 @@ class NodeJobs {
     /** With this interval, a full and changing mempool of the default size causes about 6 MB of writes per second. */
     @Scheduled(
             identity = "mempool-save",
-            every = "10s",
-            delayed = "10s",
+            every = SAVE_SECONDS + "s",
+            delayed = SAVE_SECONDS + "s",
             concurrentExecution = SKIP,
             skipExecutionIf = ApplicationNotRunning.class)
     void saveMempool() {
@@ -45,8 +67,8 @@ class NodeJobs {
 
     @Scheduled(
             identity = "environment-check",
-            every = "5s",
-            delayed = "5s",
+            every = CHECK_SECONDS + "s",
+            delayed = CHECK_SECONDS + "s",
             concurrentExecution = SKIP,
             skipExecutionIf = ApplicationNotRunning.class)
     void checkEnvironment() {
@@ -55,8 +77,8 @@ class NodeJobs {
 
     @Scheduled(
             identity = "sync-log",
-            every = "10s",
-            delayed = "10s",
+            every = LOG_SECONDS + "s",
+            delayed = LOG_SECONDS + "s",
             concurrentExecution = SKIP,
             skipExecutionIf = ApplicationNotRunning.class)
     void logSync() {

@@ -18,8 +18,8 @@
 ///
 /// **Quarkus' scheduler runs the periodic jobs of the service** (`NodeJobs`). Timeouts and timers of the logic
 /// use `Timers` instead, because the simulation replaces them with a virtual clock. The scheduler counts whole
-/// seconds of the wall clock, so its jobs pause when the clock is set back. The extra searches of a node that has
-/// just started or has no peer use their own thread and are not affected. `Discovery` keeps all searches apart.
+/// seconds of the wall clock, so `SchedulerFallback` runs the jobs after the clock was set back. The extra searches
+/// of a node that has just started or has no peer use their own thread. `Discovery` keeps all searches apart.
 ///
 /// **Two listeners are set after construction.** The transport delivers to the logic, and the search needs the
 /// transport. The search therefore subscribes to learned addresses and healed links, before the writer starts.

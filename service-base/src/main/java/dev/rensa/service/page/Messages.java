@@ -102,7 +102,7 @@ public final class Messages implements NamespaceResolver {
         ValueResolver grouped = ValueResolver.builder()
                 .applyToBaseClass(Number.class)
                 .applyToName("grouped")
-                .resolveSync(number -> String.format(Locale.ROOT, "%,d", number.getBase()))
+                .resolveSync(number -> String.format(Locale.ROOT, "%,d", ((Number) number.getBase()).longValue()))
                 .build();
         return Engine.builder().addDefaults().addValueResolver(grouped).build().parse(message.text());
     }
