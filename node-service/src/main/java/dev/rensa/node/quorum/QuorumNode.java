@@ -267,8 +267,17 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
             case Message.GetBlockTransactions request
             when peers.isValidator(link) && candidate(request.block()).isPresent() ->
                 link.send(Proposals.answer(request, candidate(request.block()).orElseThrow()));
+            case Message.Headers(var headers)
+            when peer.forkSearch().isWaiting() -> {
+                peer.forkSearch().answered(headers, hash -> chain.find(hash).isPresent());
+                restores.received(headers, peer.offered());
+            }
             default -> {
-                restores.received(headersIn(message), peer.offered());
+                List<BlockHeader> headers = headersIn(message);
+                restores.received(headers, peer.offered());
+                if (message instanceof Message.AnnounceTip || message instanceof Message.CompactBlock) {
+                    restores.announced(peer, headers.getLast(), nowMillis());
+                }
                 consensus.offer(peer.offered());
                 node.received(peer.certified(), message);
             }

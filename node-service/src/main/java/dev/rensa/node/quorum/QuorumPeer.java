@@ -22,6 +22,8 @@ final class QuorumPeer {
     /** Unverified certificates for the headers that the peer sends next, oldest first. */
     private final SequencedMap<BlockHash, Certificate> offered = new LinkedHashMap<>();
 
+    private final ForkSearch forkSearch = new ForkSearch();
+
     private long second;
     private int answers;
 
@@ -36,6 +38,10 @@ final class QuorumPeer {
 
     Map<BlockHash, Certificate> offered() {
         return offered;
+    }
+
+    ForkSearch forkSearch() {
+        return forkSearch;
     }
 
     void offers(Certificate certificate) {

@@ -1,6 +1,6 @@
 package dev.rensa.node.quorum;
 
-import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
@@ -20,13 +20,13 @@ final class RestoreWatch {
     private static final String ADVICE = " Save its blocks with the command backup, into a new folder. Then delete its"
             + " chain, and start it with the rensa.trusted-block of the other nodes.";
 
-    private final ChainView chain;
+    private final Chain chain;
     private final VotingConsensus consensus;
 
     private Optional<String> problem = Optional.empty();
     private boolean isAbandoned;
 
-    RestoreWatch(ChainView chain, VotingConsensus consensus) {
+    RestoreWatch(Chain chain, VotingConsensus consensus) {
         this.chain = chain;
         this.consensus = consensus;
     }
@@ -74,8 +74,22 @@ final class RestoreWatch {
         }
     }
 
+    /**
+     * Asks for the headers from the fork on, if a peer announces a shorter history from after a restore. The
+     * synchronisation ignores shorter ones, and after a change of the validators the announcement alone proves nothing.
+     */
+    void announced(QuorumPeer peer, BlockHeader tip, long nowMillis) {
+        if (!isAbandoned
+                && tip.height() < chain.head().height()
+                && isAfterRestore(peer.offered().get(tip.hash()))) {
+            peer.forkSearch().ask(peer.certified(), chain.locator(), nowMillis);
+        }
+    }
+
+    /** A restore before the one that the operator has named belongs to the lost history. */
     private boolean isAfterRestore(@Nullable Certificate certificate) {
         return certificate != null
+                && certificate.statement().slot() > consensus.restoreSlot()
                 && TrustedBlock.isRestoreBetween(
                         consensus.state().tipSlot(), certificate.statement().slot());
     }

@@ -16,6 +16,10 @@ final class StallDetector {
     /** Enough digits of a key to find it in the list of validators. */
     private static final int NAME_DIGITS = 8;
 
+    private static final String MISSED_RESTORE = "A validator reports a slot from after a restore. If the ledger was"
+            + " restored, start this node with the rensa.trusted-block of that restore. Do not call POST"
+            + " /validators/resume without it: this node would continue the lost history.";
+
     private final PublicKey self;
     private final Validator validator;
     private long height = -1;
@@ -40,11 +44,13 @@ final class StallDetector {
         }
         long passed = nowMillis - sinceMillis;
         if (passed < NOTICED_MILLIS) {
-            return Optional.empty();
+            // One validator's word is no problem for a node that votes.
+            return validator.isWaitingForOthers() ? missedRestore() : Optional.empty();
         }
         List<PublicKey> connected =
                 others.stream().map(link -> link.key().key()).toList();
         List<String> causes = new ArrayList<>();
+        missedRestore().ifPresent(causes::add);
         unreachable(validators, connected).ifPresent(causes::add);
         if (validator.isActive()) {
             ownSilence().ifPresent(causes::add);
@@ -59,6 +65,10 @@ final class StallDetector {
         }
         return Optional.of("No block has become final for " + passed / 1_000 + " s, although transactions are waiting. "
                 + String.join(" ", causes));
+    }
+
+    private Optional<String> missedRestore() {
+        return validator.mayHaveMissedRestore() ? Optional.of(MISSED_RESTORE) : Optional.empty();
     }
 
     private Optional<String> unreachable(Validators validators, List<PublicKey> connected) {

@@ -101,6 +101,11 @@ final class Validator {
         return !permit.isGranted() || slots().current() < own.fromSlot();
     }
 
+    /** Whether another validator claims to be past a restore that this node was not told of. */
+    boolean mayHaveMissedRestore() {
+        return !node.isBeforeTrustedBlock() && permit.hasAnswerAfterRestore(slots().current());
+    }
+
     /** Whether it has stopped because another process votes with its key. */
     boolean isHalted() {
         return isHalted;

@@ -1,6 +1,7 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
@@ -41,6 +42,11 @@ final class VotingPermit {
 
     void answered(PublicKey validator, QuorumMessage.Position position) {
         answers.put(validator, position);
+    }
+
+    /** Whether a validator has answered with a slot that only a restore can have reached. */
+    boolean hasAnswerAfterRestore(long slot) {
+        return answers.values().stream().anyMatch(answer -> TrustedBlock.isRestoreBetween(slot, answer.slot()));
     }
 
     /** Whether a vote of this node in that slot would be the first sign of lost votes. */

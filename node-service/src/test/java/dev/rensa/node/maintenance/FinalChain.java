@@ -41,6 +41,7 @@ public final class FinalChain {
 
     private final Chain chain;
     private final VotingConsensus consensus;
+    private long skipped;
 
     public FinalChain(String name) {
         Genesis genesis = new Genesis(
@@ -88,7 +89,13 @@ public final class FinalChain {
         return add(mon, false);
     }
 
-    FinalChain addValidator() {
+    /** So many slots pass before the next block. */
+    public FinalChain skip(long slots) {
+        skipped = slots;
+        return this;
+    }
+
+    public FinalChain addValidator() {
         return add(1, true);
     }
 
@@ -96,6 +103,7 @@ public final class FinalChain {
         Block block = draft(mon, endsEpoch);
         consensus.offer(List.of(certify(block.header())));
         assertThat(chain.acceptBlock(block, START_MILLIS)).isInstanceOf(BlockOutcome.Connected.class);
+        skipped = 0;
         return this;
     }
 
@@ -116,7 +124,7 @@ public final class FinalChain {
                         template.timestampMillis(),
                         template.target(),
                         FOUNDER.publicKey(),
-                        new Proposal(consensus.state().tipSlot() + 1, endsEpoch).toNonce()),
+                        new Proposal(consensus.state().tipSlot() + skipped + 1, endsEpoch).toNonce()),
                 payment);
     }
 

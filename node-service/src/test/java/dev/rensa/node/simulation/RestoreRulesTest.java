@@ -143,6 +143,62 @@ class RestoreRulesTest {
         assertThat(survivor.node.slot()).isEqualTo(slot);
     }
 
+    @Test
+    void shouldAskAShorterHistoryForItsHeadersIfOtherValidatorsHaveSignedItsTip() {
+        for (int i = 0; i < 4; i++) {
+            survivor.announce(survivor.block());
+        }
+        List<BlockHeader> headers = newBlocks(2);
+        BlockHeader tip = headers.getLast();
+        Certificate real = certificate(tip);
+        Statement ofLaterEpoch = new Statement(
+                survivor.node.epoch().validators().epochId(1), real.statement().slot(), VoteKind.FINALIZE, tip.hash());
+        Message[] announcement = {
+            ConsensusMessages.certificates(restored.certificate(ofLaterEpoch)),
+            new Message.AnnounceTip(tip, restored.node.chain().head().work())
+        };
+
+        assertThat(survivor.ask(announcement)).hasAtLeastOneElementOfType(Message.GetHeaders.class);
+        show(List.of(last.header()));
+        assertThat(survivor.ask(announcement)).doesNotHaveAnyElementsOfTypes(Message.GetHeaders.class);
+        assertThat(standing().problem()).isEmpty();
+
+        survivor.world.runFor(10_000);
+        assertThat(survivor.ask(announcement))
+                .filteredOn(Message.GetHeaders.class::isInstance)
+                .singleElement()
+                .matches(it -> ((Message.GetHeaders) it).locator().getFirst().equals(last.hash()));
+        survivor.tell(
+                survivor.peer,
+                ConsensusMessages.certificates(certificate(headers.getFirst())),
+                new Message.Headers(headers));
+
+        assertThat(standing().isAbandoned()).isTrue();
+        assertThat(survivor.peer.points()).isZero();
+    }
+
+    @Test
+    void shouldNotBeStoppedByARestoreThatALaterOneHasGivenUp() {
+        survivor.announce(survivor.block());
+        survivor.node.restartWith(new TrustedBlock(9, BlockHash.ZERO, SLOT + 60_000_000));
+
+        show(newBlocks(1));
+
+        assertThat(standing().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldNameTheSettingWhileItWaitsAndAValidatorIsPastARestore() {
+        survivor.node.loseDisk();
+        survivor.node.start();
+        survivor.announce(last);
+        assertThat(standing().problem()).isEmpty();
+
+        survivor.tell(survivor.peer, ConsensusMessages.answer(1, SLOT + 1));
+
+        assertThat(standing().problem().orElseThrow()).contains("rensa.trusted-block", "Do not call");
+    }
+
     private List<BlockHeader> newBlocks(int count) {
         List<BlockHeader> headers = new ArrayList<>();
         for (int i = 0; i < count; i++) {

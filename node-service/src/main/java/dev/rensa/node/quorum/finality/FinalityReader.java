@@ -51,7 +51,7 @@ public final class FinalityReader {
         Validators validators = epochs.validatorsAt(header.height());
         Optional<Certificate> certificate = consensus.certificate(block.hash());
         long slot = Proposal.of(header).slot();
-        long before = finalSlotBefore(header);
+        long before = slotBeforeFirstTurn(header);
         return Optional.of(new Finality(
                 validators.leader(slot),
                 slot,
@@ -76,13 +76,17 @@ public final class FinalityReader {
                 .toList();
     }
 
-    private long finalSlotBefore(BlockHeader header) {
-        return consensus
-                .certificate(header.parent())
-                .map(proof -> proof.statement().slot())
-                .or(() -> chain.find(header.parent())
-                        .map(parent -> Proposal.of(parent.header()).slot()))
-                .orElse(Proposal.of(header).slot() - 1);
+    /** Leaders could propose on the parent after this slot. The first slot of a new epoch is always skipped. */
+    private long slotBeforeFirstTurn(BlockHeader header) {
+        Optional<Long> proposed = chain.find(header.parent())
+                .map(parent -> Proposal.of(parent.header()).slot());
+        Optional<Long> before = consensus.epochs().isEnd(header.height() - 1)
+                ? proposed.map(slot -> slot + 1)
+                : consensus
+                        .certificate(header.parent())
+                        .map(proof -> proof.statement().slot())
+                        .or(() -> proposed);
+        return before.orElse(Proposal.of(header).slot() - 1);
     }
 
     /**
