@@ -161,10 +161,22 @@ class BadInputTest {
         expectProblem(submitJson("{\"memo\":\"" + "x".repeat(20_000) + "\"}"), 413, "body-too-large");
     }
 
+    @Test
+    void shouldApplyTheLimitOfARouteToEverySpellingOfItsPath() {
+        RestAssured.given()
+                .urlEncodingEnabled(false)
+                .contentType("application/json")
+                .body("{\"memo\":\"" + "x".repeat(20_000) + "\"}")
+                .post("/transactions%2F;a=b")
+                .then()
+                .statusCode(413);
+    }
+
     /** A body in chunks does not say beforehand how long it is. */
     @ParameterizedTest
     @CsvSource({
         "/transactions, application/json, 40000",
+        "/transactions%2F;a=b, application/json, 40000",
         "/transactions, application/octet-stream, 40000",
         "/transactions/batch, application/octet-stream, 17000000"
     })

@@ -22,6 +22,8 @@ public class BodySizeGuard {
     /** After the framework has noted its own limit for the body. */
     private static final int AFTER_THE_FRAMEWORK = -1;
 
+    private static final String ROUTE_LIMIT_KEY = "rensa.route-body-limit";
+
     /**
      * A limit for bodies.
      *
@@ -51,7 +53,26 @@ public class BodySizeGuard {
 
     /** The limit for the body of a request. */
     public Limit limit(RoutingContext context) {
-        return rules.bodyLimit(Routes.plain(context.normalizedPath()))
+        Limit ofRoute = context.get(ROUTE_LIMIT_KEY);
+        return ofRoute != null ? ofRoute : limitAt(Routes.plain(context.normalizedPath()));
+    }
+
+    /**
+     * Applies the limit of the route that a request has reached. The framework accepts unusual spellings of a path,
+     * which the earlier check takes for another path.
+     *
+     * @throws ProblemException if the declared length exceeds it
+     */
+    void checkRoute(Route route, RoutingContext context) {
+        Limit limit = limitAt(route.template());
+        context.put(ROUTE_LIMIT_KEY, limit);
+        if (declaredBytes(context) > limit.bytes()) {
+            throw limit.exceeded().withHeader("Connection", "close");
+        }
+    }
+
+    private Limit limitAt(String path) {
+        return rules.bodyLimit(path)
                 .filter(own -> own.bytes() < general.bytes())
                 .orElse(general);
     }

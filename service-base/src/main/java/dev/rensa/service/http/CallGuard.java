@@ -12,15 +12,18 @@ public class CallGuard {
 
     private final Routes routes;
     private final HttpRules rules;
+    private final BodySizeGuard sizes;
 
-    CallGuard(Routes routes, HttpRules rules) {
+    CallGuard(Routes routes, HttpRules rules, BodySizeGuard sizes) {
         this.routes = routes;
         this.rules = rules;
+        this.sizes = sizes;
     }
 
     @ServerRequestFilter
     public void check(SimpleResourceInfo resource, RoutingContext context) {
         Route route = routes.of(resource);
+        sizes.checkRoute(route, context);
         HttpServerRequest request = context.request();
         if (route.administrative()) {
             rules.requireAdmin(request);
