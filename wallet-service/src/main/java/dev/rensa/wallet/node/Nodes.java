@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -146,7 +147,7 @@ public final class Nodes {
     /**
      * Asks the best node, and the next one when it does not answer.
      *
-     * @throws NodeUnavailableException if none answers
+     * @throws NodeUnavailableException if none answers, or the call is interrupted
      */
     public <T> T ask(Function<Node, T> request) {
         @Nullable NodeUnavailableException last = null;
@@ -154,6 +155,9 @@ public final class Nodes {
             try {
                 return request.apply(node);
             } catch (NodeUnavailableException e) {
+                if (isInterruption(e)) {
+                    throw e;
+                }
                 markFailed(node, e);
                 last = e;
             }
@@ -197,9 +201,18 @@ public final class Nodes {
         try {
             return Optional.of(request.apply(node));
         } catch (NodeUnavailableException e) {
-            markFailed(node, e);
+            if (!isInterruption(e)) {
+                markFailed(node, e);
+            }
             return Optional.empty();
         }
+    }
+
+    /** An interrupted call says nothing about the node. The REST client does not always restore the thread's flag. */
+    private static boolean isInterruption(NodeUnavailableException failure) {
+        return Thread.currentThread().isInterrupted()
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(InterruptedException.class::isInstance);
     }
 
     /** Excludes the node until a refresh finds it healthy. */

@@ -11,7 +11,10 @@ import dev.rensa.wallet.fixture.FakeNode;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodesTest {
 
@@ -35,6 +38,29 @@ class NodesTest {
         assertThat(stateOf(nodes, "http://first")).isEqualTo(NodeState.UNREACHABLE);
         first.setDown(false);
         nodes.refresh();
+        assertThat(nodes.usable()).hasSize(2);
+    }
+
+    /** A client reports an interruption either as a cause or in the thread's flag. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotCountAnInterruptedCallAgainstANode(boolean inFlag) {
+        Nodes nodes = nodes(first, second);
+        Function<Node, String> interrupted = _ -> {
+            if (inFlag) {
+                Thread.currentThread().interrupt();
+                throw new NodeUnavailableException("no answer");
+            }
+            throw new NodeUnavailableException("no answer", new IllegalStateException(new InterruptedException()));
+        };
+
+        try {
+            assertThatThrownBy(() -> nodes.ask(interrupted)).isInstanceOf(NodeUnavailableException.class);
+        } finally {
+            Thread.interrupted();
+        }
+        assertThat(nodes.callSeveral(interrupted)).isEmpty();
+
         assertThat(nodes.usable()).hasSize(2);
     }
 
