@@ -5,7 +5,6 @@ import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.request.RequestBodies;
-import dev.rensa.wallet.api.request.WalletInputs.AccountIndex;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.request.WalletLookup;
 import dev.rensa.wallet.api.view.KeyViews;
@@ -187,7 +186,8 @@ public class WalletResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet or unknown-account")
     public Views.WalletAccountView renameAccount(
             @PathParam("id") String id,
-            @PathParam("index") @AccountIndex int index,
+            @PathParam("index") @Min(0) @Max(Wallet.MAX_ACCOUNTS - 1) @Schema(description = "Index of an account")
+                    int index,
             @NotNull @Valid KeyViews.NewLabel body) {
         Wallet wallet = lookup.wallet(id);
 

@@ -46,11 +46,11 @@ public final class WalletInputs {
     @Schema(description = "`next` of the previous page", minLength = 1)
     public @interface PageCursor {}
 
-    /** The index of an account in a path or query. */
+    /** The index of an account in a query. No account has the highest value, but the released API permits it. */
     @Retention(RetentionPolicy.RUNTIME)
     @Constraint(validatedBy = {})
     @Min(0)
-    @Max(Wallet.MAX_ACCOUNTS - 1)
+    @Max(Wallet.MAX_ACCOUNTS)
     @Schema(description = "Index of an account")
     public @interface AccountIndex {
         String message() default "";
