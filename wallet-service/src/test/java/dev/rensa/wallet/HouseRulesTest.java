@@ -11,16 +11,18 @@ class HouseRulesTest extends PackageRules {
     private static final Map<String, Set<String>> PACKAGES = Map.ofEntries(
             Map.entry("problem", Set.of()),
             Map.entry("key", Set.of()),
-            Map.entry("access", Set.of()),
-            Map.entry("policy", Set.of()),
+            Map.entry("access", Set.of("problem")),
+            Map.entry("policy", Set.of("problem")),
             Map.entry("sheet", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("received", Set.of("key")),
-            Map.entry("transfer", Set.of("key", "node", "received")),
+            Map.entry("transfer", Set.of("problem", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "access", "key", "policy", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
-            Map.entry("backup", Set.of("key")),
-            Map.entry("store", Set.of("access", "key", "policy", "received", "transfer", "webhook", "backup")),
+            Map.entry("backup", Set.of("problem", "key")),
+            Map.entry(
+                    "store",
+                    Set.of("problem", "access", "key", "policy", "received", "transfer", "webhook", "backup")),
             Map.entry(
                     "api",
                     Set.of(

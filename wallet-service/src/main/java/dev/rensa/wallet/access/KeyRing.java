@@ -1,5 +1,7 @@
 package dev.rensa.wallet.access;
 
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Comparator;
@@ -75,25 +77,26 @@ public final class KeyRing {
     /**
      * Creates a key.
      *
-     * @throws AccessRefusedException if it is the first key and lacks the admin role, has the name of the configured
+     * @throws ProblemException if it is the first key and lacks the admin role, has the name of the configured
      *     key, or there are too many
      */
     public synchronized Created create(String name, Role role, String by) {
         if (isOpen() && role != Role.ADMIN) {
-            throw new AccessRefusedException(
-                    "first-key-must-be-admin",
+            throw new ProblemException(
+                    WalletProblem.FIRST_KEY_MUST_BE_ADMIN,
                     "the first key must have the role admin, because only an administrator can create "
                             + "further keys");
         }
         if (name.equals(CONFIGURED)) {
-            throw new AccessRefusedException(
-                    "reserved-name",
+            throw new ProblemException(
+                    WalletProblem.RESERVED_NAME,
                     "the name " + CONFIGURED + " is reserved for the configured key: choose another name");
         }
         List<ApiKey> all = store.list();
         if (all.stream().filter(ApiKey::active).count() >= MAX_KEYS) {
-            throw new AccessRefusedException(
-                    "too-many-keys", "the limit of " + MAX_KEYS + " active keys is reached: revoke some first");
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_KEYS,
+                    "the limit of " + MAX_KEYS + " active keys is reached: revoke some first");
         }
         List<ApiKey> forgotten = all.stream()
                 .filter(each -> !each.active())
@@ -115,7 +118,7 @@ public final class KeyRing {
      * Revokes a key. This takes effect immediately here, and on other replicas at their next refresh.
      *
      * @return false if there is no active key of this id
-     * @throws AccessRefusedException if no administrator would be left
+     * @throws ProblemException if no administrator would be left
      */
     public synchronized boolean revoke(String id, String by) {
         boolean othersAdminister = adminsElsewhere
@@ -123,8 +126,9 @@ public final class KeyRing {
                         .anyMatch(key -> key.role() == Role.ADMIN && !key.id().equals(id));
         if (!othersAdminister
                 && activeByHash.values().stream().anyMatch(key -> key.id().equals(id))) {
-            throw new AccessRefusedException(
-                    "last-admin-key", "the last administrator's key cannot be revoked: create another one first");
+            throw new ProblemException(
+                    WalletProblem.LAST_ADMIN_KEY,
+                    "the last administrator's key cannot be revoked: create another one first");
         }
         boolean revoked = audit.order(by, "key-revoked", "key " + id, () -> store.revoke(id, clock.millis(), by));
         refresh();

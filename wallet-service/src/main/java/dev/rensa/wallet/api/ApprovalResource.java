@@ -8,7 +8,7 @@ import dev.rensa.wallet.api.request.WalletLookup;
 import dev.rensa.wallet.api.view.PolicyViews;
 import dev.rensa.wallet.payment.Approvals;
 import dev.rensa.wallet.policy.Approval;
-import dev.rensa.wallet.policy.PolicyRefusalException;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -89,7 +89,7 @@ public class ApprovalResource {
     @APIResponse(responseCode = "403", description = "same-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
     @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
-    @APIResponse(responseCode = "422", description = "insufficient-funds, " + PolicyRefusalException.LIMIT_CODES)
+    @APIResponse(responseCode = "422", description = "insufficient-funds, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     public PolicyViews.ApprovalView approveTransfer(
             @PathParam("approvalId") String approvalId,

@@ -17,7 +17,6 @@ import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
-import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -103,7 +102,7 @@ public class PayoutResource {
     @APIResponse(
             responseCode = "422",
             description = "invalid-lines, insufficient-funds, idempotency-key-reused, "
-                    + PolicyRefusalException.LIMIT_CODES + ", approval-needed")
+                    + WalletProblem.LIMIT_CODES + ", approval-needed")
     @APIResponse(responseCode = "409", description = "watch-only")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createPayout(

@@ -3,7 +3,6 @@ package dev.rensa.wallet.api;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.mnemonic.InvalidMnemonicException;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.BodySizeGuard.Limit;
@@ -13,7 +12,6 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.http.QueryRules;
 import dev.rensa.service.http.StrictJson;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.wallet.access.AccessRefusedException;
 import dev.rensa.wallet.api.request.PlainText;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.key.TooManyGuessesException;
@@ -21,7 +19,6 @@ import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WrongSecretException;
-import dev.rensa.wallet.policy.PolicyRefusalException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.RequestTakenException;
@@ -34,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The wallet's rules for the HTTP layer. Its problem codes are in {@link WalletProblem}. */
@@ -100,10 +96,8 @@ class WalletHttp implements HttpRules {
     public @Nullable ProblemException refusal(Throwable e) {
         String why = sentence(e);
         return switch (e) {
-            case TransferRefusedException refused -> coded(refused.code(), 422, why);
-            case PolicyRefusalException refused -> coded(refused.code(), 422, why);
-            case BackupException refused -> coded(refused.code(), 422, why);
-            case AccessRefusedException refused -> coded(refused.code(), 409, why);
+            case TransferRefusedException refused -> new ProblemException(refused.problem(), why);
+            case BackupException refused -> new ProblemException(refused.problem(), why);
             case InvalidMnemonicException _ -> new ProblemException(WalletProblem.INVALID_MNEMONIC, why);
             case WalletExistsException _ -> new ProblemException(WalletProblem.WALLET_EXISTS, why);
             case VaultLockedException _ -> new ProblemException(WalletProblem.LOCKED, why);
@@ -133,16 +127,6 @@ class WalletHttp implements HttpRules {
             case VaultException _ -> new ProblemException(WalletProblem.VAULT_FAILURE, sentence(e));
             default -> null;
         };
-    }
-
-    /** The problem of an exception that brings its code. {@link WalletProblem} lists the codes with another status. */
-    private static ProblemException coded(String code, int usualStatus, String detail) {
-        int status = Stream.of(WalletProblem.values())
-                .filter(listed -> listed.code().equals(code))
-                .findFirst()
-                .map(WalletProblem::status)
-                .orElse(usualStatus);
-        return new ProblemException(Problem.of(status, code, detail));
     }
 
     /** The framework has no public type for a malformed form. Disk errors are not client errors. */

@@ -18,7 +18,7 @@ import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferEditor;
 import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.policy.Approval;
-import dev.rensa.wallet.policy.PolicyRefusalException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -98,7 +98,7 @@ public class WalletTransferResource {
     @APIResponse(
             responseCode = "422",
             description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, "
-                    + PolicyRefusalException.LIMIT_CODES)
+                    + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
     public Response createTransfer(

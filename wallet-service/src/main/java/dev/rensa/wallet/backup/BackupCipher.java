@@ -2,6 +2,7 @@ package dev.rensa.wallet.backup;
 
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.VaultRecord;
+import dev.rensa.wallet.problem.WalletProblem;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -103,20 +104,21 @@ final class BackupCipher {
     static BackupCipher of(byte[] begin, String passphrase) throws BackupException {
         if (begin.length != HEADER || !Arrays.equals(begin, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
             throw new BackupException(
-                    BackupException.DAMAGED, "the file is not a backup of a wallet: its header is missing");
+                    WalletProblem.BACKUP_DAMAGED, "the file is not a backup of a wallet: its header is missing");
         }
         ByteBuffer parameters = ByteBuffer.wrap(begin, MAGIC.length + SALT, 8);
         int memory = parameters.getInt();
         int passes = parameters.getInt();
         if (memory < MIN_MEMORY_KIB || memory > MAX_MEMORY_KIB || passes < 1 || passes > MAX_PASSES) {
-            throw new BackupException(BackupException.DAMAGED, "the file's header is damaged: nothing was restored");
+            throw new BackupException(
+                    WalletProblem.BACKUP_DAMAGED, "the file's header is damaged: nothing was restored");
         }
         BackupCipher cipher = new BackupCipher(Arrays.copyOf(begin, HEADER - TAG), passphrase);
         try {
             cipher.run(Cipher.DECRYPT_MODE, OF_HEADER, begin, HEADER - TAG, TAG);
         } catch (GeneralSecurityException e) {
             throw new BackupException(
-                    BackupException.WRONG_PASSPHRASE, "the passphrase is wrong, or the file's header is damaged");
+                    WalletProblem.WRONG_PASSPHRASE, "the passphrase is wrong, or the file's header is damaged");
         }
         return cipher;
     }
@@ -148,7 +150,7 @@ final class BackupCipher {
             return plain;
         } catch (GeneralSecurityException e) {
             throw new BackupException(
-                    BackupException.DAMAGED,
+                    WalletProblem.BACKUP_DAMAGED,
                     "the file is damaged or truncated after chunk " + number
                             + ": nothing was restored; use another copy");
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rensa.wallet.key.DataKey;
 import dev.rensa.wallet.key.Vault;
+import dev.rensa.wallet.problem.WalletProblem;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
@@ -89,7 +90,7 @@ public final class Backups {
             String version = begin.path(VERSION).asText();
             if (!archive.takes(version)) {
                 throw new BackupException(
-                        BackupException.OTHER_VERSION,
+                        WalletProblem.BACKUP_OF_OTHER_VERSION,
                         "the backup has schema version " + version + ", but this wallet has " + archive.version()
                                 + ": restore it with that version of the wallet, then upgrade");
             }
@@ -178,7 +179,7 @@ public final class Backups {
 
     private static BackupException unreadable() {
         return new BackupException(
-                BackupException.DAMAGED,
+                WalletProblem.BACKUP_DAMAGED,
                 "the backup was decrypted, but its content cannot be read: nothing was restored");
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.backup;
 
+import dev.rensa.wallet.problem.WalletProblem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
@@ -41,7 +42,7 @@ final class BoundedLines implements Closeable {
             line.append(buffer, taken, end - taken);
             if (line.length() > MAX_LENGTH) {
                 throw new BackupException(
-                        BackupException.DAMAGED, "a row in the backup is too long: nothing was restored");
+                        WalletProblem.BACKUP_DAMAGED, "a row in the backup is too long: nothing was restored");
             }
             taken = end;
             if (end < filled) {

@@ -1,6 +1,8 @@
 package dev.rensa.wallet.policy;
 
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -11,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Checks payments against the policy of their wallet before anything is accepted. Every method that refuses a payment
- * throws a {@link PolicyRefusalException}. Thread-safe.
+ * throws a {@link ProblemException}. Thread-safe.
  */
 @Singleton
 public final class SpendingRules {
@@ -36,13 +38,13 @@ public final class SpendingRules {
     /** Rejects a payment that is forbidden even with approval. */
     public void requireAllowed(Policy policy, Spending payment) {
         if (!policy.recipients().isEmpty() && !policy.recipients().contains(payment.recipient())) {
-            throw new PolicyRefusalException(
-                    PolicyRefusalException.RECIPIENT_NOT_ALLOWED, "this wallet's policy does not allow this recipient");
+            throw new ProblemException(
+                    WalletProblem.RECIPIENT_NOT_ALLOWED, "this wallet's policy does not allow this recipient");
         }
         Long most = policy.maxTransfer();
         if (most != null && payment.cost() > most) {
-            throw new PolicyRefusalException(
-                    PolicyRefusalException.TRANSFER_LIMIT,
+            throw new ProblemException(
+                    WalletProblem.TRANSFER_LIMIT,
                     "amount and fee of " + payment.cost() + " are more than this wallet's limit of " + most
                             + " mon for one transfer");
         }
@@ -107,12 +109,12 @@ public final class SpendingRules {
         return switch (policies.count(name, wallet, cost, maxDay, now, now - DAY.toMillis())) {
             case YES -> Optional.of(name);
             case SMALLER_BEFORE ->
-                throw new PolicyRefusalException(
-                        PolicyRefusalException.BUSY,
+                throw new ProblemException(
+                        WalletProblem.BUSY,
                         "the same request is still in progress with a lower fee: try again in a moment");
             case BEYOND_THE_LIMIT ->
-                throw new PolicyRefusalException(
-                        PolicyRefusalException.DAY_LIMIT,
+                throw new ProblemException(
+                        WalletProblem.DAY_LIMIT,
                         "amount and fee of " + cost + " mon exceed the rest of this wallet's limit of " + maxDay
                                 + " mon within 24 hours: wait, or ask an administrator to change the policy");
         };
@@ -120,8 +122,8 @@ public final class SpendingRules {
 
     private static void requireNoApproval(String wallet, Policy policy, Spending payment) {
         if (policy.wantsApproval(payment.cost())) {
-            throw new PolicyRefusalException(
-                    PolicyRefusalException.APPROVAL_NEEDED,
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_NEEDED,
                     "this amount needs another person's approval: request it as a single transfer with POST"
                             + " /wallets/" + wallet + "/transfers");
         }

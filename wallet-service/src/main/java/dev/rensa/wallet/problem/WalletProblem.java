@@ -4,7 +4,7 @@ import dev.rensa.service.http.ProblemCode;
 
 /**
  * The wallet's own problem codes with their statuses. The wallet also uses codes of the protocol, such as
- * {@code invalid-address}. The page has a Japanese text for each code in {@code problems-ja.html}.
+ * {@code invalid-address}. Each code needs a Japanese text {@code problem.<code>} in {@code messages/ja.properties}.
  */
 public enum WalletProblem implements ProblemCode {
     FAUCET_LIMIT(400),
@@ -36,19 +36,31 @@ public enum WalletProblem implements ProblemCode {
     APPROVAL_RESTORED(409),
     CHANGED_MEANWHILE(409),
     DECIDED(409),
+    FIRST_KEY_MUST_BE_ADMIN(409),
+    LAST_ADMIN_KEY(409),
     NOT_CHANGEABLE(409),
     OTHER_NETWORK(409),
     PERMITS_EVERYBODY(409),
+    RESERVED_NAME(409),
     TOO_MANY_ACCOUNTS(409),
     TOO_MANY_CONTACTS(409),
+    TOO_MANY_KEYS(409),
     TOO_MANY_WEBHOOKS(409),
     WALLET_EXISTS(409),
     WALLET_NOT_EMPTY(409),
     WATCH_ONLY(409),
 
+    APPROVAL_NEEDED(422),
+    BACKUP_DAMAGED(422),
+    BACKUP_OF_OTHER_VERSION(422),
+    DAY_LIMIT(422),
+    FEE_NOT_RAISED(422),
     HOST_NOT_ALLOWED(422),
     IDEMPOTENCY_KEY_REUSED(422),
+    INSUFFICIENT_FUNDS(422),
     INVALID_LINES(422),
+    RECIPIENT_NOT_ALLOWED(422),
+    TRANSFER_LIMIT(422),
 
     LOCKED(423),
 
@@ -67,6 +79,9 @@ public enum WalletProblem implements ProblemCode {
     TOO_MANY_APPROVALS(503),
     TOO_MANY_LISTENERS(503),
     TOO_MANY_OPEN_TRANSFERS(503);
+
+    /** The codes of a policy that can refuse any payment, even an approved one, as the API description lists them. */
+    public static final String LIMIT_CODES = "recipient-not-allowed, transfer-limit, day-limit";
 
     private final int status;
 

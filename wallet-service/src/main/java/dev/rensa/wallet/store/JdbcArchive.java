@@ -5,6 +5,7 @@ import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,7 +130,7 @@ public final class JdbcArchive implements Archive {
             throw e.getCause();
         } catch (RejectedRowException e) {
             throw new BackupException(
-                    BackupException.DAMAGED, "the rows of the backup are inconsistent: nothing was restored");
+                    WalletProblem.BACKUP_DAMAGED, "the rows of the backup are inconsistent: nothing was restored");
         }
     }
 
@@ -162,7 +163,7 @@ public final class JdbcArchive implements Archive {
     private static void require(Sql sql, String count, String what) throws SQLException, BackupException {
         if (sql.number(count) > 0) {
             throw new BackupException(
-                    BackupException.NOT_EMPTY,
+                    WalletProblem.WALLET_NOT_EMPTY,
                     "this wallet has " + what + " already: restore the backup into a wallet with a new database");
         }
     }
@@ -259,7 +260,8 @@ public final class JdbcArchive implements Archive {
 
         private static BackupException unfitting() {
             return new BackupException(
-                    BackupException.DAMAGED, "the backup's tables do not match this wallet's: nothing was restored");
+                    WalletProblem.BACKUP_DAMAGED,
+                    "the backup's tables do not match this wallet's: nothing was restored");
         }
 
         private List<@Nullable Object> resealed(List<@Nullable Object> values) {

@@ -3,6 +3,7 @@ package dev.rensa.wallet.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcAuditStore;
@@ -47,7 +48,7 @@ class KeyRingTest {
         KeyRing ring = ring(Optional.empty(), false);
         assertThat(ring.isOpen()).isTrue();
         assertThatThrownBy(() -> ring.create("shop", Role.SPENDER, "local"))
-                .isInstanceOf(AccessRefusedException.class)
+                .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("administrator");
 
         KeyRing.Created first = ring.create("me", Role.ADMIN, "local");
@@ -64,7 +65,8 @@ class KeyRingTest {
 
         assertThatThrownBy(() -> ring.create(KeyRing.CONFIGURED, Role.READER, "key:me"))
                 .isInstanceOfSatisfying(
-                        AccessRefusedException.class, e -> assertThat(e.code()).isEqualTo("reserved-name"));
+                        ProblemException.class,
+                        e -> assertThat(e.problem().code()).isEqualTo("reserved-name"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rensa.wallet.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.wallet.problem.WalletProblem;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,8 +41,8 @@ class SealedFileTest {
         assertThatThrownBy(() -> open(file, "correct horse battery stable"))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("passphrase is wrong")
-                .extracting(e -> ((BackupException) e).code())
-                .isEqualTo(BackupException.WRONG_PASSPHRASE);
+                .extracting(e -> ((BackupException) e).problem())
+                .isEqualTo(WalletProblem.WRONG_PASSPHRASE);
         assertThatThrownBy(() -> open(
                         "not a backup at all, but long enough to look like one. "
                                 .repeat(4)
@@ -111,8 +112,8 @@ class SealedFileTest {
     private static void assertDamaged(byte[] file) {
         assertThatThrownBy(() -> open(file, PASSPHRASE))
                 .isInstanceOf(BackupException.class)
-                .extracting(e -> ((BackupException) e).code())
-                .isEqualTo(BackupException.DAMAGED);
+                .extracting(e -> ((BackupException) e).problem())
+                .isEqualTo(WalletProblem.BACKUP_DAMAGED);
     }
 
     private static byte[] seal(byte[] plain) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
@@ -63,8 +64,8 @@ class SpendingRulesTest {
     private void assertRefused(long mon, String name, String code) {
         assertThatThrownBy(() -> rules.pass("till", POLICY, payment(mon), false, name))
                 .isInstanceOfSatisfying(
-                        PolicyRefusalException.class,
-                        problem -> assertThat(problem.code()).isEqualTo(code));
+                        ProblemException.class,
+                        e -> assertThat(e.problem().code()).isEqualTo(code));
     }
 
     private static Spending payment(long mon) {

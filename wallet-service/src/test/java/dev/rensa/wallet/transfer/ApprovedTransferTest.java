@@ -13,6 +13,7 @@ import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ class ApprovedTransferTest {
         assertThatThrownBy(() -> accept("one"))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
-                        refused -> assertThat(refused.code()).isEqualTo(TransferRefusedException.NOT_APPROVED));
+                        refused -> assertThat(refused.problem()).isEqualTo(WalletProblem.DECIDED));
         assertThat(bench.store().list(chain.network(), faucet.wallet(), null, 10))
                 .isEmpty();
     }

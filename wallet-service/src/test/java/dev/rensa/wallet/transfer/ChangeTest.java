@@ -11,6 +11,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
@@ -190,7 +191,7 @@ class ChangeTest {
                         () -> WriterReplies.await(bench.engine().replacements().cancel(transfer, "alice")))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
-                        e -> assertThat(e.code()).isEqualTo(TransferRefusedException.NOT_CHANGEABLE));
+                        e -> assertThat(e.problem()).isEqualTo(WalletProblem.NOT_CHANGEABLE));
     }
 
     private Transfer submitted(long mon, String key) {

@@ -12,6 +12,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPayoutStore;
 import dev.rensa.wallet.store.JdbcReceivedStore;
@@ -128,7 +129,7 @@ class FormerChainTest {
         assertThatThrownBy(() -> payOut("salaries"))
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
-                        refusal -> assertThat(refusal.code()).isEqualTo(TransferRefusedException.KEY_REUSED))
+                        refusal -> assertThat(refusal.problem()).isEqualTo(WalletProblem.IDEMPOTENCY_KEY_REUSED))
                 .hasMessageContaining(payout.id().value())
                 .hasMessageContaining("was reset");
     }

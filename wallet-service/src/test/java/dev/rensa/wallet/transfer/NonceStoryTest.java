@@ -16,6 +16,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,7 +115,7 @@ class NonceStoryTest {
                 .cause()
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
-                        e -> assertThat(e.code()).isEqualTo(TransferRefusedException.KEY_REUSED));
+                        e -> assertThat(e.problem()).isEqualTo(WalletProblem.IDEMPOTENCY_KEY_REUSED));
     }
 
     @Test

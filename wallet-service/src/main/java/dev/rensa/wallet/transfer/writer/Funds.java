@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Funds {
     static void requireRoom(int open, int further) {
         if (open > MAX_OPEN - further) {
             throw new TransferRefusedException(
-                    TransferRefusedException.TOO_MANY_OPEN,
+                    WalletProblem.TOO_MANY_OPEN_TRANSFERS,
                     "the wallet has " + open + " open transfers, and the limit is " + MAX_OPEN
                             + ": wait until some are final");
         }
@@ -44,7 +45,7 @@ final class Funds {
         long available = view.balance() - reservedMon;
         if (cost > available) {
             throw new TransferRefusedException(
-                    TransferRefusedException.INSUFFICIENT_FUNDS,
+                    WalletProblem.INSUFFICIENT_FUNDS,
                     "amount and fee total " + cost + " mon, but the account's balance of " + view.balance()
                             + " mon has only " + Math.max(0, available) + " mon available: " + reservedMon
                             + " mon are reserved for open transfers");

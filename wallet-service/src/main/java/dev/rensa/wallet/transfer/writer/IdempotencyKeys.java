@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -49,7 +50,7 @@ final class IdempotencyKeys {
                 key == null ? null : transfers.get(new Name(request.from().wallet(), key));
         if (earlier != null && !earlier.request().hash().equals(request.requestHash())) {
             throw new TransferRefusedException(
-                    TransferRefusedException.KEY_REUSED,
+                    WalletProblem.IDEMPOTENCY_KEY_REUSED,
                     "this Idempotency-Key was used for another request, which made transfer " + earlier.id()
                             + ": use a new key for a new transfer");
         }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -65,13 +66,13 @@ public final class Payouts {
         if (earlier.isPresent()) {
             if (!earlier.get().requestHash().equals(request.requestHash())) {
                 throw new TransferRefusedException(
-                        TransferRefusedException.KEY_REUSED,
+                        WalletProblem.IDEMPOTENCY_KEY_REUSED,
                         "this Idempotency-Key was used for another payout, "
                                 + earlier.get().id() + ": use a new key for a new one");
             }
             if (earlier.get().formerChain()) {
                 throw new TransferRefusedException(
-                        TransferRefusedException.KEY_REUSED,
+                        WalletProblem.IDEMPOTENCY_KEY_REUSED,
                         "this Idempotency-Key was used for payout "
                                 + earlier.get().id()
                                 + ", which was open when the network was reset. Check its lines, and use a new key for "

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -93,7 +94,7 @@ public final class TransferReplacements {
             state.loader().claim(List.of(transfer.sender()));
             if (!state.leases().holds(transfer.sender())) {
                 throw new TransferRefusedException(
-                        TransferRefusedException.HELD_ELSEWHERE,
+                        WalletProblem.HELD_ELSEWHERE,
                         "another replica serves this account: repeat the request until it reaches that replica");
             }
             Transfer current = Optional.ofNullable(state.open().current(transfer.id()))
@@ -113,7 +114,7 @@ public final class TransferReplacements {
         long least = leastFee(current);
         if (fee.mon() < least) {
             throw new TransferRefusedException(
-                    TransferRefusedException.FEE_NOT_RAISED,
+                    WalletProblem.FEE_NOT_RAISED,
                     "the fee must be at least " + least + " mon: a replacement must pay a tenth more than the current "
                             + current.highestFee() + " mon");
         }
@@ -128,6 +129,6 @@ public final class TransferReplacements {
 
     private static TransferRefusedException refused(String why) {
         return new TransferRefusedException(
-                TransferRefusedException.NOT_CHANGEABLE, "this transfer cannot be changed any more: " + why);
+                WalletProblem.NOT_CHANGEABLE, "this transfer cannot be changed any more: " + why);
     }
 }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.ReconciliationStore;
@@ -391,7 +392,7 @@ public final class TransferWriter implements AutoCloseable {
         String approval = request.approval();
         if (approval != null && !store.isApproved(approval)) {
             throw new TransferRefusedException(
-                    TransferRefusedException.NOT_APPROVED, "this transfer was refused meanwhile");
+                    WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
         Transfer transfer = current.admission().request(request, accept.view());
         requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));

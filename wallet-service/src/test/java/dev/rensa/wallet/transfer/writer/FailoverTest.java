@@ -9,8 +9,8 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.TransferState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ class FailoverTest {
             Transfer repeated = asked.pay(payer, RECIPIENT, 10, "order").join().transfer();
             assertThatThrownBy(asked.pay(payer, RECIPIENT, 10, "new")::join)
                     .cause()
-                    .hasFieldOrPropertyWithValue("code", TransferRefusedException.INSUFFICIENT_FUNDS);
+                    .hasFieldOrPropertyWithValue("problem", WalletProblem.INSUFFICIENT_FUNDS);
             holder.runUntil(() -> holder.isIn(repeated, TransferState.FINAL));
             assertThat(chain.balance(RECIPIENT)).isEqualTo(11);
         }

@@ -10,6 +10,7 @@ import dev.rensa.wallet.fixture.Suspension;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferRefusedException;
@@ -127,7 +128,7 @@ class ReplicasTest {
                     .cause()
                     .isInstanceOfSatisfying(
                             TransferRefusedException.class,
-                            e -> assertThat(e.code()).isEqualTo(TransferRefusedException.INSUFFICIENT_FUNDS));
+                            e -> assertThat(e.problem()).isEqualTo(WalletProblem.INSUFFICIENT_FUNDS));
             holder.runUntil(
                     () -> holder.isIn(first, TransferState.FINAL) && holder.isIn(accepted, TransferState.FINAL));
             Transfer later = asked.pay(payer, RECIPIENT, 30, "later").join().transfer();

@@ -9,6 +9,7 @@ import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
@@ -73,7 +74,7 @@ public class SharedCommitTest {
                 .cause()
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
-                        e -> assertThat(e.code()).isEqualTo(TransferRefusedException.KEY_REUSED));
+                        e -> assertThat(e.problem()).isEqualTo(WalletProblem.IDEMPOTENCY_KEY_REUSED));
         bench.runUntil(() -> bench.engine().writer().openCount() == 0);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(5);
     }
