@@ -42,6 +42,7 @@ maintenance_run() {
     [ -e "$(build_artifact node-service)" ] || fail "node-service is not built. Run ./rensa up once, or ./mvnw package -DskipTests."
     jdk_use
     mkdir -p "$(process_data "$name")"
+    maintenance_trust
     unset RENSA_HOME RENSA_JDK_SEARCH RENSA_JDK_URL
     cd "$(process_data "$name")" || exit 1
     if [ -n "$(genesis_file)" ]; then
@@ -64,6 +65,7 @@ maintenance_verify() {
     RENSA_DATA_DIR=$(mktemp -d)
     export RENSA_DATA_DIR
     trap 'rm -rf "$RENSA_DATA_DIR"' EXIT
+    maintenance_trust
     genesis_run verify "$1"
 }
 
@@ -71,12 +73,21 @@ maintenance_backup() {
     [ $# -eq 1 ] || { [ $# -eq 3 ] && [ "$2" = --from ]; } || fail "Usage: ./rensa backup FOLDER [--from URL]"
     settings_load
     jdk_use
+    maintenance_trust
     genesis_run backup "$1" --from "${3:-$(service_url node-1)}"
 }
 
 # The value of rensa.trusted-block that the last restore has printed. Every node starts with it.
 maintenance_restored_file() {
     printf '%s' "$(genesis_folder)/trusted-block"
+}
+
+# Gives that value to a command, unless the caller has set the variable. An empty one means no trusted block.
+maintenance_trust() {
+    [ -z "${RENSA_TRUSTED_BLOCK+set}" ] || return 0
+    [ -r "$(maintenance_restored_file)" ] || return 0
+    RENSA_TRUSTED_BLOCK=$(cat "$(maintenance_restored_file)")
+    export RENSA_TRUSTED_BLOCK
 }
 
 # Restores into node-1. The other nodes download the chain from it.

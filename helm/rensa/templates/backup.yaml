@@ -26,6 +26,10 @@ template:
           - name: RENSA_GENESIS_FILE
             value: {{ include "rensa.genesisFile" .root }}
           {{- end }}
+          {{- with get (default dict $v.node.config) "rensa.trusted-block" }}
+          - name: RENSA_TRUSTED_BLOCK
+            value: {{ . | trim | quote }}
+          {{- end }}
           - name: JAVA_TOOL_OPTIONS
             value: {{ $v.node.jvmOptions | quote }}
         resources:

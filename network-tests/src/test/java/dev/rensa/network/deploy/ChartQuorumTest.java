@@ -90,6 +90,16 @@ class ChartQuorumTest {
         assertThat(QUORUM.objects()).map(Manifest::kind).doesNotContain("Job");
     }
 
+    @Test
+    void shouldGiveTheTrustedBlockToTheBackup() {
+        String block = "7:" + "ab".repeat(32) + ":1772370000000000";
+        List<Manifest> objects = QUORUM.render("--set-string", "node.config.rensa\\.trusted-block=" + block);
+        JsonNode variables = Scenario.find(objects, "CronJob", "rensa-backup").pod().at("/spec/containers/0/env");
+
+        assertThat(named(variables, "RENSA_TRUSTED_BLOCK").path("value").asText())
+                .isEqualTo(block);
+    }
+
     private static JsonNode named(JsonNode list, String name) {
         return elements(list)
                 .filter(element -> element.path("name").asText().equals(name))

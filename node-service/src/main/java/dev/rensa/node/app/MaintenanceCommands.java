@@ -18,6 +18,7 @@ import dev.rensa.node.maintenance.MaintenanceException;
 import dev.rensa.node.maintenance.ProgressBar;
 import dev.rensa.node.maintenance.StoreCheck;
 import dev.rensa.node.quorum.finality.QuorumAudit;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.setup.SetupCommands;
 import dev.rensa.node.store.RocksStorage;
@@ -27,8 +28,10 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
 import java.io.Console;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -200,7 +203,7 @@ final class MaintenanceCommands {
 
     private int backUpNode(Path folder, String url) {
         try (HttpBackupSource node = new HttpBackupSource(url)) {
-            ChainBackup.run(node, folder, progress);
+            ChainBackup.run(node, folder, trustedBlock(), progress);
         }
         return DONE;
     }
@@ -211,7 +214,9 @@ final class MaintenanceCommands {
         try (RocksStorage storage = RocksStorage.open(existingStore(config))) {
             VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
             Chain chain = Chain.open(genesis, storage, config.maxReorgDepth(), BackgroundWork.AT_ONCE, consensus);
-            ChainBackup.run(BackupSource.of(chain, consensus), folder, progress);
+            // A node that has survived a restore saves its lost blocks into a new folder.
+            Optional<TrustedBlock> trusted = Files.exists(folder) ? trustedBlock() : Optional.empty();
+            ChainBackup.run(BackupSource.of(chain, consensus), folder, trusted, progress);
         }
         return DONE;
     }
@@ -219,7 +224,7 @@ final class MaintenanceCommands {
     private int verifyBackup(Path folder) {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = config.genesisFile().map(_ -> GenesisChoice.of(config));
-        new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
+        new ChainRestore(folder, expected, trustedBlock(), config.maxReorgDepth(), InstantSource.system(), progress)
                 .verify(config.dataDir().resolve("verify-scratch"));
         return DONE;
     }
@@ -227,9 +232,13 @@ final class MaintenanceCommands {
     private int restore(Path folder) {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
-        new ChainRestore(folder, expected, config.maxReorgDepth(), InstantSource.system(), progress)
+        new ChainRestore(folder, expected, trustedBlock(), config.maxReorgDepth(), InstantSource.system(), progress)
                 .restore(OpenedChain.directory(config));
         return DONE;
+    }
+
+    private Optional<TrustedBlock> trustedBlock() {
+        return QuorumStart.trustedBlock(settings.get().trustedBlock(), Instant.now());
     }
 
     private static Path existingStore(NodeConfig config) {

@@ -12,6 +12,7 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The chain of a running node, with its storage and the thread that computes its state roots. */
@@ -40,7 +41,7 @@ final class OpenedChain implements AutoCloseable {
         } catch (StorageException e) {
             throw new CannotStartException("The chain cannot be opened (rensa.data-dir): " + e.getMessage());
         }
-        QuorumStart.trust(config.trustedBlock(), consensus, chain);
+        QuorumStart.trust(config.trustedBlock(), consensus, chain, Instant.now());
     }
 
     static Path directory(NodeConfig config) {

@@ -10,6 +10,8 @@ import dev.rensa.protocol.quorum.Proposal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Applies what the operator tells a node of a quorum network before it starts. */
@@ -17,6 +19,9 @@ final class QuorumStart {
 
     /** A file in the data directory. It says that the node's key has never voted on this network. */
     static final String FIRST_START_FILE = "first-start";
+
+    /** How far the clock of the restoring machine may be ahead of a node's. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
     private QuorumStart() {}
 
@@ -26,10 +31,8 @@ final class QuorumStart {
      * @param setting {@code rensa.trusted-block}
      * @throws CannotStartException if the setting is wrong or missing, or the stored chain contradicts it
      */
-    static void trust(Optional<String> setting, Optional<VotingConsensus> consensus, ChainView chain) {
-        Optional<TrustedBlock> trusted = setting.map(text -> TrustedBlock.parse(text)
-                .orElseThrow(() -> new CannotStartException("rensa.trusted-block must be a block's height and hash"
-                        + " with a colon between them, or the value that the command restore has printed.")));
+    static void trust(Optional<String> setting, Optional<VotingConsensus> consensus, ChainView chain, Instant now) {
+        Optional<TrustedBlock> trusted = trustedBlock(setting, now);
         trusted.ifPresent(block -> {
             requireOnChain(block, chain);
             consensus
@@ -38,6 +41,24 @@ final class QuorumStart {
                     .trust(block);
         });
         consensus.ifPresent(votes -> requireSettingOfRestore(trusted, votes.state(), chain));
+    }
+
+    /**
+     * Reads {@code rensa.trusted-block}.
+     *
+     * @throws CannotStartException if the setting is wrong
+     */
+    static Optional<TrustedBlock> trustedBlock(Optional<String> setting, Instant now) {
+        Optional<TrustedBlock> trusted = setting.map(text -> TrustedBlock.parse(text)
+                .orElseThrow(() -> new CannotStartException("rensa.trusted-block must be a block's height and hash"
+                        + " with a colon between them, or the value that the command restore has printed.")));
+        // A stored slot never goes back, and no later restore could exceed it.
+        if (trusted.filter(block -> block.restoreTime().isAfter(now.plus(CLOCK_TOLERANCE)))
+                .isPresent()) {
+            throw new CannotStartException("The slot in rensa.trusted-block is the time of the restore, but it lies in"
+                    + " the future. Correct the setting, or this machine's clock, which shows " + now + ".");
+        }
+        return trusted;
     }
 
     private static void requireOnChain(TrustedBlock trusted, ChainView chain) {

@@ -2,6 +2,7 @@ package dev.rensa.node.maintenance;
 
 import dev.rensa.node.maintenance.ChainFileReader.RawBlock;
 import dev.rensa.node.maintenance.ProvenHeaders.UnprovenException;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -18,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Adds the final blocks of a node that a backup lacks. Each block must continue the backup, match its header and be
- * proven by a certificate. So neither a lying node nor one with another history can spoil the backup.
+ * proven by a certificate. So neither a lying node nor one with another history can spoil the backup. The blocks that a
+ * restore has given up pass these checks, and only the trusted block keeps them out.
  */
 public final class ChainBackup {
 
@@ -40,14 +42,15 @@ public final class ChainBackup {
     /**
      * Begins or extends the backup in a folder.
      *
+     * @param trusted {@code rensa.trusted-block}
      * @throws MaintenanceException if that is not possible. The folder is then still a valid backup
      */
-    public static void run(BackupSource node, Path path, ProgressBar progress) {
+    public static void run(BackupSource node, Path path, Optional<TrustedBlock> trusted, ProgressBar progress) {
         BackupFolder folder = new BackupFolder(path);
         try (FileChannel _ = folder.lock()) {
             boolean isNew = folder.isNew();
             Genesis genesis = isNew ? requireQuorum(node.genesis()) : folder.genesis();
-            ProvenHeaders headers = ProvenHeaders.inMemory(genesis);
+            ProvenHeaders headers = ProvenHeaders.inMemory(genesis, trusted);
             BackupFolder.prove(folder.files(), headers);
             BackupSource.Position position = node.position();
             requireFit(position, headers);

@@ -27,6 +27,7 @@ public final class ChainRestore {
 
     private final BackupFolder folder;
     private final Optional<Genesis> expected;
+    private final Optional<TrustedBlock> trusted;
     private final int maxReorganisationDepth;
     private final InstantSource clock;
     private final ProgressBar progress;
@@ -35,15 +36,18 @@ public final class ChainRestore {
      * Prepares the use of a backup.
      *
      * @param expected the genesis that the backup must have
+     * @param trusted {@code rensa.trusted-block}, which the backup must not contradict
      */
     public ChainRestore(
             Path folder,
             Optional<Genesis> expected,
+            Optional<TrustedBlock> trusted,
             int maxReorganisationDepth,
             InstantSource clock,
             ProgressBar progress) {
         this.folder = new BackupFolder(folder);
         this.expected = expected;
+        this.trusted = trusted;
         this.maxReorganisationDepth = maxReorganisationDepth;
         this.clock = clock;
         this.progress = progress;
@@ -121,7 +125,7 @@ public final class ChainRestore {
         }
         VotingConsensus consensus = new VotingConsensus(genesis, genesis.networkHash(), storage);
         Chain chain = Chain.open(genesis, storage, maxReorganisationDepth, BackgroundWork.AT_ONCE, consensus);
-        ProvenHeaders headers = ProvenHeaders.into(chain, consensus, clock.millis());
+        ProvenHeaders headers = ProvenHeaders.into(chain, consensus, trusted, clock.millis());
         List<Path> files = folder.files();
         BackupFolder.prove(files, headers);
         ChainImport bodies = new ChainImport(chain, () -> {}, clock, progress);

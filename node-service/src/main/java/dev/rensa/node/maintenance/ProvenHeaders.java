@@ -4,6 +4,7 @@ import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.HeaderOutcome;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -26,6 +27,7 @@ final class ProvenHeaders {
     private static final int BATCH = 2_000;
 
     private final BlockHash network;
+    private final Optional<TrustedBlock> trusted;
     private final VotingConsensus consensus;
     private final Function<List<BlockHeader>, Optional<Rejection>> admission;
     private final List<BlockHeader> waiting = new ArrayList<>();
@@ -51,8 +53,12 @@ final class ProvenHeaders {
     }
 
     private ProvenHeaders(
-            BlockHeader block0, VotingConsensus consensus, Function<List<BlockHeader>, Optional<Rejection>> admission) {
+            BlockHeader block0,
+            Optional<TrustedBlock> trusted,
+            VotingConsensus consensus,
+            Function<List<BlockHeader>, Optional<Rejection>> admission) {
         this.network = block0.hash();
+        this.trusted = trusted;
         this.consensus = consensus;
         this.admission = admission;
         this.last = block0;
@@ -60,10 +66,10 @@ final class ProvenHeaders {
     }
 
     /** Stores nothing. It checks only the certificates that the proof needs, until {@link #checkEveryCertificate}. */
-    static ProvenHeaders inMemory(Genesis genesis) {
+    static ProvenHeaders inMemory(Genesis genesis, Optional<TrustedBlock> trusted) {
         BlockHeader block0 = genesis.block0().header();
         VotingConsensus consensus = new VotingConsensus(genesis, block0.hash(), new InMemoryStorage());
-        return new ProvenHeaders(block0, consensus, headers -> {
+        return new ProvenHeaders(block0, trusted, consensus, headers -> {
             Optional<Rejection> refusal = consensus.admit(headers, new StorageBatch());
             if (refusal.isEmpty()) {
                 consensus.admitted();
@@ -73,9 +79,10 @@ final class ProvenHeaders {
     }
 
     /** Stores the headers and all certificates in an empty chain. */
-    static ProvenHeaders into(Chain chain, VotingConsensus consensus, long nowMillis) {
+    static ProvenHeaders into(Chain chain, VotingConsensus consensus, Optional<TrustedBlock> trusted, long nowMillis) {
         ProvenHeaders proven = new ProvenHeaders(
                 chain.head().header(),
+                trusted,
                 consensus,
                 headers -> chain.acceptHeaders(headers, nowMillis) instanceof HeaderOutcome.Rejected rejected
                         ? Optional.of(rejected.rejection())
@@ -95,12 +102,24 @@ final class ProvenHeaders {
             throw new UnprovenException(
                     "block " + header.height() + " does not follow block " + last.height() + " (" + lastHash + ")");
         }
+        trusted.ifPresent(block -> requireAllowedBy(block, header, entry.block().hash()));
         last = header;
         lastHash = entry.block().hash();
         entry.certificate().ifPresent(this::keep);
         waiting.add(header);
         if (entry.certificate().isPresent() && waiting.size() >= BATCH) {
             prove();
+        }
+    }
+
+    /** The lost history has valid certificates, and it continues the backup from which the ledger was restored. */
+    private static void requireAllowedBy(TrustedBlock trusted, BlockHeader header, BlockHash hash) {
+        if (trusted.excludes(header.height(), hash) || trusted.abandons(header)) {
+            String what = trusted.abandons(header) ? "the history that was lost at the restore" : "another history";
+            throw new MaintenanceException("According to rensa.trusted-block=" + trusted + ", block " + header.height()
+                    + " belongs to " + what + ". If it comes from a node, use another node. If the folder has it, see"
+                    + " docs/backup.md. To save or restore that history on purpose, use a folder of its own and run"
+                    + " without this setting.");
         }
     }
 

@@ -63,7 +63,7 @@ final class ReceiptCommand implements Callable<Integer> {
             names = "--restored",
             paramLabel = "HEIGHT:HASH:SLOT",
             description = "rensa.trusted-block of a ledger that was restored from a backup. Without it, receipts of"
-                    + " the lost blocks count as valid. Repeat it for each restore")
+                    + " the lost blocks count as valid. Repeat it for each restore that no later one has undone")
     private List<String> restores = new ArrayList<>();
 
     @Option(
@@ -86,7 +86,13 @@ final class ReceiptCommand implements Callable<Integer> {
             if (trust != null) {
                 receipt.requireAnchor(genesis, anchor(trust));
             }
-            if (restores.stream().map(ReceiptCommand::restore).anyMatch(restore -> restore.abandons(block))) {
+            List<TrustedBlock> restored =
+                    restores.stream().map(ReceiptCommand::restore).toList();
+            if (restored.stream().anyMatch(restore -> excludes(restore, receipt))) {
+                out.println("The receipt is invalid: it belongs to another ledger than the restored one.");
+                return INVALID;
+            }
+            if (restored.stream().anyMatch(restore -> restore.abandons(block))) {
                 out.println("The receipt is invalid: its block was lost when the ledger was restored. If the payment"
                         + " became final again, a node has a new receipt for "
                         + receipt.transaction().id() + ".");
@@ -94,6 +100,10 @@ final class ReceiptCommand implements Callable<Integer> {
             }
             describe(receipt.transaction(), block, genesis, out);
             describeSigners(receipt, genesis, out);
+            if (restored.stream().anyMatch(restore -> receipt.headers().getLast().height() < restore.height())) {
+                out.println("--restored cannot check a block below the restored one. To exclude a second ledger of the"
+                        + " same validators, use --trust with the block's hash.");
+            }
             return 0;
         } catch (InvalidReceiptException e) {
             out.println("The receipt is invalid: " + Printable.line(String.valueOf(e.getMessage())) + ".");
@@ -101,6 +111,10 @@ final class ReceiptCommand implements Callable<Integer> {
         } finally {
             out.flush();
         }
+    }
+
+    private static boolean excludes(TrustedBlock restore, Receipt receipt) {
+        return receipt.headers().stream().anyMatch(header -> restore.excludes(header.height(), header.hash()));
     }
 
     private static void describe(Transaction transaction, BlockHeader block, Genesis genesis, PrintWriter out) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumStartTest {
+    private static final Instant NOW = Instant.ofEpochMilli(FinalChain.START_MILLIS);
+
     private final Chain mined = Chain.open(DevelopmentGenesis.get(), new InMemoryStorage(), 10);
 
     @Test
@@ -33,7 +35,7 @@ class QuorumStartTest {
     @ParameterizedTest
     @CsvSource({"'', height and hash", "0:, another block at height 0", "5:, only for quorum networks"})
     void shouldRefuseATrustedBlockThatCannotApply(String height, String message) {
-        assertThatThrownBy(() -> QuorumStart.trust(Optional.of(height + "ab".repeat(32)), Optional.empty(), mined))
+        assertThatThrownBy(() -> QuorumStart.trust(Optional.of(height + "ab".repeat(32)), Optional.empty(), mined, NOW))
                 .isInstanceOf(CannotStartException.class)
                 .hasMessageContaining(message);
     }
@@ -66,12 +68,23 @@ class QuorumStartTest {
         assertThat(node.grow(1).chain().head().height()).isEqualTo(5);
     }
 
+    @Test
+    void shouldStoreNothingOfASlotWithAnExtraDigit() {
+        FinalChain node = new FinalChain("restored").grow(2);
+        String setting = restoredAtTip(node, 60);
+
+        assertThatThrownBy(() -> start(node, Optional.of(setting + "0"))).hasMessageContaining("in the future");
+
+        assertThat(node.consensus().state().tipSlot()).isEqualTo(2);
+        start(node, Optional.of(setting));
+    }
+
     private static String restoredAtTip(FinalChain node, long seconds) {
         Instant time = Instant.ofEpochMilli(FinalChain.START_MILLIS).plusSeconds(seconds);
         return TrustedBlock.restoredAt(node.chain().head().header(), time).toString();
     }
 
     private static void start(FinalChain node, Optional<String> setting) {
-        QuorumStart.trust(setting, Optional.of(node.consensus()), node.chain());
+        QuorumStart.trust(setting, Optional.of(node.consensus()), node.chain(), NOW);
     }
 }

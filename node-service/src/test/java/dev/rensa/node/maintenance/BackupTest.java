@@ -41,6 +41,8 @@ class BackupTest {
     private final ProgressBar progress =
             new ProgressBar(new PrintStream(said, true, StandardCharsets.UTF_8), false, () -> 0);
 
+    private Optional<TrustedBlock> trusted = Optional.empty();
+
     @Test
     void shouldAddOnlyWhatIsNewAndRestoreAllOfIt() throws IOException {
         backUp(node.grow(2).addValidator().grow(4).source());
@@ -169,8 +171,34 @@ class BackupTest {
         assertThat(new BackupFolder(folder()).files()).containsExactly(file(1));
 
         Optional<Genesis> wrong = Optional.of(new FinalChain("other").chain().genesis());
-        ChainRestore elsewhere = new ChainRestore(folder(), wrong, 100, InstantSource.fixed(LATER), progress);
+        ChainRestore elsewhere = new ChainRestore(folder(), wrong, trusted, 100, InstantSource.fixed(LATER), progress);
         assertRefused(() -> elsewhere.restore(store()), "belongs to the network");
+    }
+
+    @Test
+    void shouldKeepTheBlocksThatARestoreHasGivenUpOutOfTheBackup() {
+        FinalChain survivor = new FinalChain("backup").grow(5);
+        backUp(node.grow(2).source());
+        trusted = Optional.of(TrustedBlock.restoredAt(node.chain().head().header(), LATER));
+        node.consensus().trust(trusted.get());
+
+        assertRefused(() -> backUp(survivor.source()), "block 3 belongs to the history that was lost");
+
+        backUp(node.grow(1).source());
+        assertValidUpTo(3);
+    }
+
+    @Test
+    void shouldUseNoFolderThatContradictsTheTrustedBlock() {
+        TrustedBlock restored = TrustedBlock.restoredAt(node.grow(2).chain().head().header(), LATER);
+        backUp(node.grow(2).source());
+
+        for (TrustedBlock block : List.of(restored, new TrustedBlock(3, restored.hash()))) {
+            trusted = Optional.of(block);
+            assertRefused(() -> backUp(node.source()), "rensa.trusted-block=" + block);
+            assertRefused(this::verify, "rensa.trusted-block=" + block);
+            assertRefused(() -> restorer(LATER).restore(store()), "rensa.trusted-block=" + block);
+        }
     }
 
     @Test
@@ -289,7 +317,7 @@ class BackupTest {
     }
 
     private void backUp(BackupSource source) {
-        ChainBackup.run(source, folder(), progress);
+        ChainBackup.run(source, folder(), trusted, progress);
     }
 
     private void verify() {
@@ -318,7 +346,7 @@ class BackupTest {
     }
 
     private ChainRestore restorer(Instant now) {
-        return new ChainRestore(folder(), Optional.empty(), 100, InstantSource.fixed(now), progress);
+        return new ChainRestore(folder(), Optional.empty(), trusted, 100, InstantSource.fixed(now), progress);
     }
 
     private Path folder() {

@@ -18,6 +18,7 @@ import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
@@ -73,11 +74,18 @@ class ReceiptCommandTest {
     }
 
     @Test
-    void shouldRefuseAReceiptOfABlockThatARestoreHasLost() throws IOException {
+    void shouldRefuseAReceiptOfABlockThatARestoreHasLost() throws IOException, InvalidReceiptException {
         byte[] receipt = receipt("").getBytes(StandardCharsets.UTF_8);
         String hash = ":" + "ab".repeat(32) + ":";
+        BlockHash own = Receipt.parse(receipt("")).headers().getFirst().hash();
 
-        assertThat(verify(receipt, "--restored", 1 + hash + 5_000_000)).isZero();
+        assertThat(verify(receipt, "--restored", "1:" + own.toHex() + ":5000000"))
+                .isZero();
+        assertThat(text()).doesNotContain("cannot check");
+        assertThat(verify(receipt, "--restored", 2 + hash + 5_000_000)).isZero();
+        assertThat(text()).contains("cannot check");
+        assertThat(verify(receipt, "--restored", 1 + hash + 5_000_000)).isEqualTo(1);
+        assertThat(text()).contains("another ledger");
         assertThat(verify(receipt, "--restored", 0 + hash + 5_000_000)).isEqualTo(1);
         assertThat(text()).contains("its block was lost");
     }

@@ -34,6 +34,11 @@ public record TrustedBlock(long height, BlockHash hash, long slot) {
         return new TrustedBlock(last.height(), last.hash(), now.getEpochSecond() * SLOTS_PER_SECOND);
     }
 
+    /** When the ledger was restored; 1970 if it was not. */
+    public Instant restoreTime() {
+        return Instant.ofEpochSecond(slot / SLOTS_PER_SECOND);
+    }
+
     /** Whether only a restore can lie between two slots. So many skipped slots would take years. */
     public static boolean isRestoreBetween(long earlierSlot, long laterSlot) {
         return laterSlot - earlierSlot >= SLOTS_PER_SECOND / 2;
