@@ -45,7 +45,6 @@ class HouseRulesTest extends PackageRules {
                             "key",
                             "policy",
                             "node",
-                            "received",
                             "transfer",
                             "webhook",
                             "backup",
