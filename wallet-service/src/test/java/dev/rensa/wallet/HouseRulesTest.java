@@ -21,8 +21,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
-                    "store",
-                    Set.of("problem", "access", "key", "policy", "received", "transfer", "webhook", "backup")),
+                    "store", Set.of("problem", "access", "key", "policy", "received", "transfer", "webhook", "backup")),
             Map.entry(
                     "api",
                     Set.of(

@@ -94,7 +94,8 @@ class ChartQuorumTest {
     void shouldGiveTheTrustedBlockToTheBackup() {
         String block = "7:" + "ab".repeat(32) + ":1772370000000000";
         List<Manifest> objects = QUORUM.render("--set-string", "node.config.rensa\\.trusted-block=" + block);
-        JsonNode variables = Scenario.find(objects, "CronJob", "rensa-backup").pod().at("/spec/containers/0/env");
+        JsonNode variables =
+                Scenario.find(objects, "CronJob", "rensa-backup").pod().at("/spec/containers/0/env");
 
         assertThat(named(variables, "RENSA_TRUSTED_BLOCK").path("value").asText())
                 .isEqualTo(block);

@@ -100,7 +100,8 @@ final class ReceiptCommand implements Callable<Integer> {
             }
             describe(receipt.transaction(), block, genesis, out);
             describeSigners(receipt, genesis, out);
-            if (restored.stream().anyMatch(restore -> receipt.headers().getLast().height() < restore.height())) {
+            if (restored.stream()
+                    .anyMatch(restore -> receipt.headers().getLast().height() < restore.height())) {
                 out.println("--restored cannot check a block below the restored one. To exclude a second ledger of the"
                         + " same validators, use --trust with the block's hash.");
             }

@@ -190,7 +190,8 @@ class BackupTest {
 
     @Test
     void shouldUseNoFolderThatContradictsTheTrustedBlock() {
-        TrustedBlock restored = TrustedBlock.restoredAt(node.grow(2).chain().head().header(), LATER);
+        TrustedBlock restored =
+                TrustedBlock.restoredAt(node.grow(2).chain().head().header(), LATER);
         backUp(node.grow(2).source());
 
         for (TrustedBlock block : List.of(restored, new TrustedBlock(3, restored.hash()))) {

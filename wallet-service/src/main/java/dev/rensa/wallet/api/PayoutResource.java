@@ -101,8 +101,8 @@ public class PayoutResource {
     @APIResponseSchema(value = Views.PayoutView.class, responseCode = "202", responseDescription = "The payout")
     @APIResponse(
             responseCode = "422",
-            description = "invalid-lines, insufficient-funds, idempotency-key-reused, "
-                    + WalletProblem.LIMIT_CODES + ", approval-needed")
+            description = "invalid-lines, insufficient-funds, idempotency-key-reused, " + WalletProblem.LIMIT_CODES
+                    + ", approval-needed")
     @APIResponse(responseCode = "409", description = "watch-only")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createPayout(

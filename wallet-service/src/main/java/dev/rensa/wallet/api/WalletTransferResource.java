@@ -97,8 +97,7 @@ public class WalletTransferResource {
     @APIResponse(responseCode = "400", description = "invalid-address, amount-not-positive, amount-out-of-range, …")
     @APIResponse(
             responseCode = "422",
-            description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, "
-                    + WalletProblem.LIMIT_CODES)
+            description = "insufficient-funds, fee-below-minimum, idempotency-key-reused, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     @APIResponse(responseCode = "503", description = "no-node or busy")
     public Response createTransfer(

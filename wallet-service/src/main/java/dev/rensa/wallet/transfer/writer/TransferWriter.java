@@ -391,8 +391,7 @@ public final class TransferWriter implements AutoCloseable {
         }
         String approval = request.approval();
         if (approval != null && !store.isApproved(approval)) {
-            throw new TransferRefusedException(
-                    WalletProblem.DECIDED, "this transfer was refused meanwhile");
+            throw new TransferRefusedException(WalletProblem.DECIDED, "this transfer was refused meanwhile");
         }
         Transfer transfer = current.admission().request(request, accept.view());
         requested.add(new Transition(transfer, request.actor(), "accepted", null, request.approval()));
