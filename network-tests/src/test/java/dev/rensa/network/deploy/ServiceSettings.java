@@ -42,7 +42,10 @@ final class ServiceSettings {
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(location -> location.contains("/" + mapping))
                 .importPath(module.resolve("target/classes/dev/rensa/" + service + "/app"));
-        JavaClass root = classes.get("dev.rensa." + service + ".app." + mapping);
+        JavaClass root = classes.stream()
+                .filter(type -> type.getSimpleName().equals(mapping))
+                .findFirst()
+                .orElseThrow();
         collect(root, service.equals("node") ? "rensa" : "rensa." + service);
         // Of the framework's settings, those that the service itself uses.
         Properties own = new Properties();
