@@ -19,9 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -298,10 +301,27 @@ public final class Nodes {
         return health.getOrDefault(node.url(), NodeHealth.unseen(node.url()));
     }
 
-    /** Uses one virtual thread per node, so that a slow node does not delay the others. */
+    /**
+     * Uses one virtual thread per node, so that a slow node does not delay the others. An interrupt ends all calls,
+     * which a stop of the wallet relies on. {@code Gatherers.mapConcurrent} would wait for them.
+     */
     private static <Q, A> List<A> inParallel(List<Q> items, Function<Q, A> call) {
-        return items.stream()
-                .gather(Gatherers.mapConcurrent(NodeSources.MAX_ADDRESSES, call))
-                .toList();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<A>> answers = items.stream()
+                    .map(each -> executor.submit(() -> call.apply(each)))
+                    .toList();
+            return answers.stream().map(Nodes::join).toList();
+        }
+    }
+
+    private static <T> T join(Future<T> answer) {
+        try {
+            return answer.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NodeUnavailableException("interrupted while waiting for a node", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a call to a node failed unexpectedly", e.getCause());
+        }
     }
 }
