@@ -70,7 +70,7 @@ class RestoreIT {
 
             assertThat(first.client().transaction(lost.id().toHex())).isEmpty();
             await("the explorer shows the new history", () -> isConfirmed(explorer, next));
-            assertThat(isConfirmed(explorer, lost)).isFalse();
+            await("the explorer's index drops the lost payment", () -> !isConfirmed(explorer, lost));
             assertThat(run(first, "backup", backup(), "--from", first.url().toString()))
                     .doesNotContain("Added 0 ");
             stopAndHeal(survivor, setting);

@@ -98,6 +98,10 @@ public class WebhookResource {
     public Response createWebhook(@NotNull @Valid WebhookViews.NewWebhook body) {
         String label = body.label().strip();
         URI url = url(body.url());
+        // An empty name would select every type. A constraint would narrow the released schema by a pattern.
+        if (body.types() != null && body.types().stream().anyMatch(type -> type == null || type.isBlank())) {
+            throw ProblemException.malformed("the field `types` must not contain an empty name");
+        }
         Set<NoticeType> types = EventsResource.types(body.types() == null ? null : String.join(",", body.types()));
         WalletId wallet = body.walletId() == null ? null : wallet(body.walletId());
         String actor = caller.actor();

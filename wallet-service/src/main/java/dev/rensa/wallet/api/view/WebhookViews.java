@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.api.request.WalletInputs.DisplayName;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Webhook;
-import jakarta.validation.constraints.NotBlank;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class WebhookViews {
             String url,
 
             @Schema(examples = "[\"received.final\",\"transfer.final\",\"transfer.failed\"]") @Nullable
-            List<@NotBlank(message = "must not contain an empty name") String> types,
+            List<String> types,
 
             @Nullable String walletId) {}
 
