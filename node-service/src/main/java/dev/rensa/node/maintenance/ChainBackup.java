@@ -82,6 +82,7 @@ public final class ChainBackup {
             throw new MaintenanceException("The node has only " + node.height() + " blocks, and the backup has " + end
                     + ". The node is still catching up, or it has lost its ledger. Keep this folder.");
         }
+        backup.requireTrustedBlockBy(node.height());
         if (node.height() == end && !node.tip().equals(backup.last().hash())) {
             throw otherHistory(end);
         }
@@ -128,6 +129,9 @@ public final class ChainBackup {
             copyCertified(certificates, file);
         }
         headers.prove();
+        if (file.bytes() < FILE_BYTES) {
+            headers.requireTrustedBlockBy(height());
+        }
         file.finish();
         return height() > before;
     }

@@ -128,6 +128,7 @@ public final class ChainRestore {
         ProvenHeaders headers = ProvenHeaders.into(chain, consensus, trusted, clock.millis());
         List<Path> files = folder.files();
         BackupFolder.prove(files, headers);
+        headers.requireTrustedBlockBy(headers.last().height());
         ChainImport bodies = new ChainImport(chain, () -> {}, clock, progress);
         for (Path file : files) {
             try (InputStream in = BackupFolder.open(file)) {

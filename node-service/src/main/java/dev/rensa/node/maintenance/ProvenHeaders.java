@@ -123,6 +123,15 @@ final class ProvenHeaders {
         }
     }
 
+    /** Blocks that end below the trusted block can belong to any history. */
+    void requireTrustedBlockBy(long height) {
+        trusted.filter(block -> height < block.height()).ifPresent(block -> {
+            throw new MaintenanceException("The blocks end at height " + height + ", below rensa.trusted-block=" + block
+                    + ", so they may belong to another history. Use another node or a newer backup. To use these"
+                    + " blocks on purpose, run without this setting.");
+        });
+    }
+
     private void keep(Certificate certificate) {
         if (certificate.statement().kind() != VoteKind.FINALIZE
                 || !certificate.statement().block().equals(lastHash)) {

@@ -86,10 +86,10 @@ final class RestoreWatch {
         }
     }
 
-    /** A restore before the one that the operator has named belongs to the lost history. */
+    /** Below its trusted block, a node could be shown a restore that a later one has given up. */
     private boolean isAfterRestore(@Nullable Certificate certificate) {
         return certificate != null
-                && certificate.statement().slot() > consensus.restoreSlot()
+                && chain.bestHeader().height() >= chain.trustedHeight()
                 && TrustedBlock.isRestoreBetween(
                         consensus.state().tipSlot(), certificate.statement().slot());
     }

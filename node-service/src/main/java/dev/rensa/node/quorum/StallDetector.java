@@ -45,7 +45,7 @@ final class StallDetector {
         long passed = nowMillis - sinceMillis;
         if (passed < NOTICED_MILLIS) {
             // One validator's word is no problem for a node that votes.
-            return validator.isWaitingForOthers() ? missedRestore() : Optional.empty();
+            return validator.isActive() && validator.isWaitingForOthers() ? missedRestore() : Optional.empty();
         }
         List<PublicKey> connected =
                 others.stream().map(link -> link.key().key()).toList();

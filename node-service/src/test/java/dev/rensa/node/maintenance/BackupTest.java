@@ -203,6 +203,16 @@ class BackupTest {
     }
 
     @Test
+    void shouldUseNoBlocksThatEndBelowTheTrustedBlock() {
+        backUp(node.grow(2).source());
+        trusted = Optional.of(new TrustedBlock(9, node.grow(1).chain().head().hash()));
+
+        assertRefused(() -> backUp(node.source()), "end at height 3, below rensa.trusted-block");
+        assertRefused(this::verify, "end at height 2, below rensa.trusted-block");
+        assertRefused(() -> restorer(LATER).restore(store()), "end at height 2, below rensa.trusted-block");
+    }
+
+    @Test
     void shouldRefuseTheLiesOfANode() throws IOException {
         node.grow(3);
 

@@ -180,7 +180,7 @@ class RestoreRulesTest {
     @Test
     void shouldNotBeStoppedByARestoreThatALaterOneHasGivenUp() {
         survivor.announce(survivor.block());
-        survivor.node.restartWith(new TrustedBlock(9, BlockHash.ZERO, SLOT + 60_000_000));
+        survivor.node.restartWith(new TrustedBlock(9, BlockHash.ZERO));
 
         show(newBlocks(1));
 

@@ -88,11 +88,6 @@ public final class VotingConsensus extends FinalHeaderRules {
         return trusted.filter(it -> it.slot() > 0 && it.hash().equals(block)).isPresent();
     }
 
-    /** The slot of the restore that the operator has named, or 0. */
-    public long restoreSlot() {
-        return trusted.map(TrustedBlock::slot).orElse(0L);
-    }
-
     /** Ends all slots of the lost history, if the ledger was restored up to the block of this state. */
     private EpochState resumed(EpochState reached) {
         return isRestoredAt(reached.tip())
