@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the recorded history of events. */
@@ -66,7 +65,7 @@ public class ReplayResource {
     public ReplayInfo getReplay(
             @QueryParam("from") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long from,
             @QueryParam("to") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long to,
-            @QueryParam("after") @Schema(pattern = CURSOR) @Nullable String after,
+            @QueryParam("after") @Nullable String after,
             @QueryParam("limit") @DefaultValue("1000") @Min(1) @Max(2_000) int limit) {
 
         long end = to == null ? System.currentTimeMillis() : to;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ReorganisationReader {
 
-    public static final String CURSOR = "^([0-9]{1,18})-([0-9a-f]{64})$";
+    private static final String CURSOR = "^([0-9]{1,18})-([0-9a-f]{64})$";
 
     private final ReorganisationStore store;
     private final ChainReader chain;
