@@ -15,6 +15,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** What happened: reorganisations, and figures over the last blocks. */
@@ -40,7 +41,7 @@ public class HistoryResource {
     @GET
     @Path("reorganisations")
     public ReorganisationInfo.ReorganisationPage listReorganisations(
-            @QueryParam("after") @Nullable String after,
+            @QueryParam("after") @Schema(pattern = ReorganisationReader.CURSOR) @Nullable String after,
             @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(100) int limit) {
         return reorganisations.page(after, limit);
     }

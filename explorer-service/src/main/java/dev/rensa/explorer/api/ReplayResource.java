@@ -28,8 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the recorded history of events. */
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public class ReplayResource {
 
     private static final long HOUR_MILLIS = 3_600_000;
-    private static final String CURSOR = "^([0-9]{1,18})-([0-9]{1,18})$";
+    private static final String CURSOR = "^[0-9]{1,18}-[0-9]{1,18}$";
 
     private final HistoryStore history;
     private final ChainReader chain;
@@ -65,7 +64,7 @@ public class ReplayResource {
     public ReplayInfo getReplay(
             @QueryParam("from") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long from,
             @QueryParam("to") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long to,
-            @QueryParam("after") @Nullable String after,
+            @QueryParam("after") @Schema(pattern = CURSOR) @Nullable String after,
             @QueryParam("limit") @DefaultValue("1000") @Min(1) @Max(2_000) int limit) {
 
         long end = to == null ? System.currentTimeMillis() : to;
@@ -80,13 +79,13 @@ public class ReplayResource {
         long time = start.map(PublishedEvent::timeMillis).orElse(begin);
         long number = 0;
         if (after != null) {
-            Matcher cursor = Pattern.compile(CURSOR).matcher(after);
-            if (!cursor.matches()) {
+            if (!after.matches(CURSOR)) {
                 throw new ProblemException(
                         ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
             }
-            time = Long.parseLong(cursor.group(1));
-            number = Long.parseLong(cursor.group(2));
+            String[] cursor = after.split("-", 2);
+            time = Long.parseLong(cursor[0]);
+            number = Long.parseLong(cursor[1]);
         }
         List<PublishedEvent> told = history.events(network, time, end, number, limit);
         String next = told.size() < limit

@@ -7,15 +7,13 @@ import dev.rensa.explorer.tree.ReorganisationStore;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The recorded reorganisations of all nodes. */
 @ApplicationScoped
 public class ReorganisationReader {
 
-    private static final String CURSOR = "^([0-9]{1,18})-([0-9a-f]{64})$";
+    public static final String CURSOR = "^[0-9]{1,18}-[0-9a-f]{64}$";
 
     private final ReorganisationStore store;
     private final ChainReader chain;
@@ -35,13 +33,13 @@ public class ReorganisationReader {
         long time = Long.MAX_VALUE;
         String node = "";
         if (after != null) {
-            Matcher cursor = Pattern.compile(CURSOR).matcher(after);
-            if (!cursor.matches()) {
+            if (!after.matches(CURSOR)) {
                 throw new ProblemException(
                         ExplorerProblem.INVALID_CURSOR, "after must be the `next` value of the previous page.");
             }
-            time = Long.parseLong(cursor.group(1));
-            node = cursor.group(2);
+            String[] cursor = after.split("-", 2);
+            time = Long.parseLong(cursor[0]);
+            node = cursor[1];
         }
         List<Reorganisation> found = store.before(chain.cursor().network(), time, node, limit);
         String next = found.size() < limit
