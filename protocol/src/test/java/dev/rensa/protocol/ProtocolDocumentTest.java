@@ -12,6 +12,7 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import java.io.IOException;
@@ -73,7 +74,8 @@ class ProtocolDocumentTest {
         Arrays.fill(secret, (byte) 1);
         Transaction shown = Transaction.decode(join(example("transaction")));
 
-        Transaction signed = shown.body().sign(PrivateKey.of(secret), GENESIS.networkHash(), new byte[32]);
+        Transaction signed =
+                ((CoinTransaction) shown).body().sign(PrivateKey.of(secret), GENESIS.networkHash(), new byte[32]);
 
         assertThat(signed).isEqualTo(shown);
     }

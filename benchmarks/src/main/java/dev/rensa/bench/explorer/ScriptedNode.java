@@ -182,6 +182,7 @@ final class ScriptedNode implements AutoCloseable {
                 null,
                 StatusView.WORK,
                 null,
+                null,
                 null);
     }
 

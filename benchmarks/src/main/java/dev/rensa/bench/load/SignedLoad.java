@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class SignedLoad {
 
     /** Signs {@code batches} batches of {@code batchSize} transfers on all cores; each sender pays the next one. */
     public static SignedLoad sign(Genesis genesis, List<FundedAccount> senders, int batches, int batchSize) {
-        byte[][] packed = new byte[batches][batchSize * Transaction.MIN_BYTES];
+        byte[][] packed = new byte[batches][batchSize * CoinTransaction.MIN_BYTES];
         BlockHash network = genesis.networkHash();
         int total = Math.multiplyExact(batches, batchSize);
         IntStream.range(0, senders.size()).parallel().forEach(sender -> {
@@ -43,7 +44,7 @@ public final class SignedLoad {
                 byte[] bytes = senders.get(sender)
                         .transfer(network, recipient, Amount.ofMon(1), Amount.ofMon(1))
                         .toBytes();
-                int offset = number % batchSize * Transaction.MIN_BYTES;
+                int offset = number % batchSize * CoinTransaction.MIN_BYTES;
                 System.arraycopy(bytes, 0, packed[number / batchSize], offset, bytes.length);
             }
         });
@@ -73,8 +74,8 @@ public final class SignedLoad {
 
     /** The canonical bytes of one transfer. */
     public byte[] transfer(int number) {
-        int offset = number % batchSize * Transaction.MIN_BYTES;
-        return Arrays.copyOfRange(batches[number / batchSize], offset, offset + Transaction.MIN_BYTES);
+        int offset = number % batchSize * CoinTransaction.MIN_BYTES;
+        return Arrays.copyOfRange(batches[number / batchSize], offset, offset + CoinTransaction.MIN_BYTES);
     }
 
     /** The number of the transfer with which a sender of this load spends a nonce. */

@@ -3,7 +3,7 @@ package dev.rensa.bench.load;
 import dev.rensa.client.rest.NodeClient;
 import dev.rensa.client.rest.RefusedException;
 import dev.rensa.protocol.api.BatchView;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class Submitter implements Callable<Submitter> {
                 why = answer.rejections().getFirst().detail();
                 left = rejected(left, answer.rejections());
             } catch (RefusedException e) {
-                refused.add(left.length / Transaction.MIN_BYTES);
+                refused.add(left.length / CoinTransaction.MIN_BYTES);
                 why = String.valueOf(e.getMessage());
             }
             LockSupport.parkNanos(RETRY_NANOS);
@@ -102,11 +102,11 @@ public final class Submitter implements Callable<Submitter> {
     }
 
     private static byte[] rejected(byte[] packed, List<BatchView.RejectedView> rejections) {
-        byte[] rest = new byte[rejections.size() * Transaction.MIN_BYTES];
+        byte[] rest = new byte[rejections.size() * CoinTransaction.MIN_BYTES];
         for (int i = 0; i < rejections.size(); i++) {
-            int from = rejections.get(i).index() * Transaction.MIN_BYTES;
-            byte[] one = Arrays.copyOfRange(packed, from, from + Transaction.MIN_BYTES);
-            System.arraycopy(one, 0, rest, i * Transaction.MIN_BYTES, one.length);
+            int from = rejections.get(i).index() * CoinTransaction.MIN_BYTES;
+            byte[] one = Arrays.copyOfRange(packed, from, from + CoinTransaction.MIN_BYTES);
+            System.arraycopy(one, 0, rest, i * CoinTransaction.MIN_BYTES, one.length);
         }
         return rest;
     }

@@ -7,7 +7,7 @@ import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class PropagationBench implements AutoCloseable {
                 IntStream.range(0, SENDERS).mapToObj(FundedAccount::new).toList();
         Genesis genesis = TestGenesis.of("bench", 2, blockBytes, senders);
         this.maker = new TransferMaker(genesis, senders, SENDERS);
-        this.transfersPerBlock = blockBytes / Transaction.MIN_BYTES;
+        this.transfersPerBlock = blockBytes / CoinTransaction.MIN_BYTES;
         for (int i = 0; i < nodeCount; i++) {
             nodes.add(new SocketNode(vertx, genesis, i));
         }
@@ -110,7 +110,7 @@ public final class PropagationBench implements AutoCloseable {
                 (bytesOfTransactions + bytesOfBlocks) / relayed,
                 "bytes",
                 "%.0f before the block, %.0f with it; a transaction has %d"
-                        .formatted(bytesOfTransactions / relayed, bytesOfBlocks / relayed, Transaction.MIN_BYTES)));
+                        .formatted(bytesOfTransactions / relayed, bytesOfBlocks / relayed, CoinTransaction.MIN_BYTES)));
     }
 
     /** Mines while transfers keep coming, as miners do: what a block names may still be on its way. */

@@ -17,6 +17,7 @@ import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -86,7 +87,7 @@ public final class NodeClient {
 
     /** Submits transactions in their packed form. */
     public BatchView submit(List<Transaction> transactions) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream(transactions.size() * Transaction.MIN_BYTES);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream(transactions.size() * CoinTransaction.MIN_BYTES);
         for (Transaction transaction : transactions) {
             packed.writeBytes(transaction.toBytes());
         }

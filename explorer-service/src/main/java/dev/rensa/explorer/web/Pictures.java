@@ -7,7 +7,7 @@ import dev.rensa.explorer.api.view.TreeInfo;
 import dev.rensa.explorer.link.LinkRegistry;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ class Pictures {
         return new ChainPicture(
                 TreeDrawing.of(tree, network.agreement(), maxHeight),
                 miners,
-                Math.max(1, bytes / Transaction.MIN_BYTES),
+                Math.max(1, bytes / CoinTransaction.MIN_BYTES),
                 coins);
     }
 }

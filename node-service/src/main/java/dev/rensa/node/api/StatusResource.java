@@ -94,7 +94,10 @@ public class StatusResource implements StatusApi {
                 view(network.clock()),
                 validators.isPresent() ? StatusView.QUORUM : StatusView.WORK,
                 validators.isPresent() ? head.height() : null,
-                role());
+                role(),
+                new StatusView.LedgerView(
+                        head.header().version(),
+                        Math.max(clock.millis(), head.header().timestampMillis() + 1)));
     }
 
     private @Nullable String role() {

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.PreparedBlock;
 import dev.rensa.node.chain.block.UncheckedBlock;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -85,7 +86,7 @@ final class BodyRules {
                         RejectionReason.DUPLICATE_TRANSACTION,
                         "transaction " + i + " (" + transaction.id() + ") appears twice in this block");
             }
-            Optional<Rejection> rejection = check(transaction, i, block.height());
+            Optional<Rejection> rejection = check(transaction, i, block.header());
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -93,7 +94,7 @@ final class BodyRules {
         return Optional.empty();
     }
 
-    private Optional<Rejection> check(Transaction transaction, int index, long height) {
+    private Optional<Rejection> check(Transaction transaction, int index, BlockHeader header) {
         // R-T2: the transaction is made for this network.
         if (transaction.networkId() != networkId) {
             return invalid(
@@ -102,13 +103,13 @@ final class BodyRules {
                     RejectionReason.WRONG_NETWORK,
                     "it has network id %08x, this network has %08x".formatted(transaction.networkId(), networkId));
         }
-        // R-T6: it is not mined above validUntil.
-        if (transaction.isExpiredAt(height)) {
+        // R-T6: its deadline has not passed.
+        if (transaction.isExpiredAt(header.height(), header.timestampMillis())) {
             return invalid(
                     index,
                     transaction,
                     RejectionReason.EXPIRED,
-                    "it is valid until height " + transaction.validUntil() + ", the block has height " + height);
+                    "it is valid until " + transaction.deadline() + ", the block has height " + header.height());
         }
         // R-T5: it pays the genesis' minimum fee.
         if (transaction.fee().isLessThan(genesis.minimumFee())) {

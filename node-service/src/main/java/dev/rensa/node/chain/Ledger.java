@@ -258,7 +258,7 @@ final class Ledger {
     }
 
     private Optional<Rejection> execute(Block block, StateOverlay changes) {
-        return checkStateRoot(block).or(() -> StateTransition.apply(block, genesis.subsidyAt(block.height()), changes));
+        return checkStateRoot(block).or(() -> StateTransition.apply(block, genesis, changes));
     }
 
     /** R-H4: the state root commits to the accounts one interval earlier. */

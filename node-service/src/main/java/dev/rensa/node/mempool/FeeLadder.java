@@ -2,7 +2,7 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.node.mempool.FeeEstimate.Basis;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -55,7 +55,7 @@ final class FeeLadder {
     private FeeEstimate estimate(int blocks, OptionalLong waiting, Amount minimum, Amount entry) {
         OptionalLong mined = recent.rateThatWaited(blocks);
         long rate = Math.max(waiting.orElse(-1), mined.orElse(-1));
-        long fee = rate < 0 ? 0 : FeeRate.feeAbove(rate, Transaction.MIN_BYTES);
+        long fee = rate < 0 ? 0 : FeeRate.feeAbove(rate, CoinTransaction.MIN_BYTES);
         Basis basis = waiting.orElse(-1) == rate ? Basis.MEMPOOL : Basis.RECENT_BLOCKS;
         if (entry.mon() > Math.max(fee, minimum.mon())) {
             return new FeeEstimate(blocks, perKib(entry.mon()), entry, Basis.ENTRY);
@@ -66,6 +66,6 @@ final class FeeLadder {
     }
 
     private static long perKib(long fee) {
-        return FeeRate.of(fee, Transaction.MIN_BYTES);
+        return FeeRate.of(fee, CoinTransaction.MIN_BYTES);
     }
 }

@@ -5,6 +5,7 @@ import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -381,8 +382,8 @@ public final class Mempool {
     }
 
     private MempoolView makeView() {
-        boolean full = index.bytes() + Transaction.MIN_BYTES > limits.maxBytes();
-        Amount minimum = full ? Amount.ofMon(planner.feeToEnter(Transaction.MIN_BYTES)) : planner.minimumFee();
+        boolean full = index.bytes() + CoinTransaction.MIN_BYTES > limits.maxBytes();
+        Amount minimum = full ? Amount.ofMon(planner.feeToEnter(CoinTransaction.MIN_BYTES)) : planner.minimumFee();
         return new MempoolView(pendingCount, index.size() - pendingCount, index.bytes(), limits.maxBytes(), minimum);
     }
 }

@@ -1,7 +1,7 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 
 /**
  * Statistics of the mempool after its last change.
@@ -16,12 +16,12 @@ public record MempoolView(int pending, int queued, long bytes, long maxBytes, Am
 
     /** Whether no room is left for the smallest transaction, unless others leave. */
     public boolean isFull() {
-        return bytes + Transaction.MIN_BYTES > maxBytes;
+        return bytes + CoinTransaction.MIN_BYTES > maxBytes;
     }
 
     /** What a transaction must pay to be accepted, in mon per 1,024 bytes; 0 while there is room. */
     public long minimumFeePerKib() {
-        return isFull() ? FeeRate.of(minimumFee.mon(), Transaction.MIN_BYTES) : 0;
+        return isFull() ? FeeRate.of(minimumFee.mon(), CoinTransaction.MIN_BYTES) : 0;
     }
 
     public int transactions() {

@@ -1,9 +1,12 @@
 package dev.rensa.node.mempool;
 
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.ExecutionResult;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.state.StateReader;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -38,7 +41,7 @@ final class Selection {
 
     List<Transaction> choose(Iterable<PooledTransaction> byFee) {
         Iterator<PooledTransaction> walk = byFee.iterator();
-        while (tooLarge < MAX_TOO_LARGE && roomBytes >= Transaction.MIN_BYTES) {
+        while (tooLarge < MAX_TOO_LARGE && roomBytes >= CoinTransaction.MIN_BYTES) {
             if (!unblocked.isEmpty()) {
                 take(unblocked.remove());
             } else if (walk.hasNext()) {
@@ -65,7 +68,8 @@ final class Selection {
             tooLarge++;
             return;
         }
-        if (StateTransition.apply(entry.transaction(), state) instanceof ExecutionResult.Rejected) {
+        if (StateTransition.apply(entry.transaction(), new BlockContext(RulesVersion.COIN, 0, "" /* BRIDGE */), state)
+                instanceof ExecutionResult.Rejected) {
             return;
         }
         tooLarge = 0;

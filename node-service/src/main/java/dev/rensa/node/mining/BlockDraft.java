@@ -5,6 +5,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public record BlockDraft(HeaderTemplate template, List<Transaction> transactions
         // The block remembers its root, so that connecting it does not hash everything again.
         Block body = new Block(header(Hash.ZERO), transactions);
         Block block = body.withHeader(header(body.computedRoot()));
-        return new BlockTemplate(block, block.transactionBytes() > maxBlockBytes - Transaction.MIN_BYTES);
+        return new BlockTemplate(block, block.transactionBytes() > maxBlockBytes - CoinTransaction.MIN_BYTES);
     }
 
     private BlockHeader header(Hash transactionsRoot) {

@@ -117,7 +117,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
                 if (block.height() != height) {
                     throw new SetupException("The node sent block " + block.height() + " instead of " + height + ".");
                 }
-                StateTransition.apply(block, genesis.subsidyAt(height), state).ifPresent(why -> {
+                StateTransition.apply(block, genesis, state).ifPresent(why -> {
                     throw new SetupException("The node sent an invalid block " + block.height() + ": " + why + ".");
                 });
                 height++;
@@ -130,6 +130,9 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
 
         List<Allocation> allocations() {
             return state.changed().stream()
+                    // BRIDGE: copies coins only.
+                    .filter(AccountState.class::isInstance)
+                    .map(AccountState.class::cast)
                     .map(entry -> switch (entry) {
                         case AccountState account -> account;
                     })

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rensa.node.mempool.FeeEstimate.Basis;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ class FeeEstimatesTest {
     private static final int BLOCK = 10;
     private static final long MINIMUM = 2;
 
-    private final FakeChain chain = new FakeChain(MINIMUM, BLOCK * Transaction.MIN_BYTES);
+    private final FakeChain chain = new FakeChain(MINIMUM, BLOCK * CoinTransaction.MIN_BYTES);
     private final Mempool mempool = withRoomFor(1_000);
     private int senders;
 
@@ -52,7 +53,7 @@ class FeeEstimatesTest {
                 .build();
         mempool.admit(advised, NOW);
         assertThat(mempool.queueBefore(mempool.findPooled(advised.id()).orElseThrow()))
-                .isEqualTo(new BlockQueue(BLOCK, BLOCK * (long) Transaction.MIN_BYTES, 2, false));
+                .isEqualTo(new BlockQueue(BLOCK, BLOCK * (long) CoinTransaction.MIN_BYTES, 2, false));
     }
 
     @Test
@@ -64,9 +65,9 @@ class FeeEstimatesTest {
                 .toList();
 
         assertThat(BlockQueue.of(waiting.getLast(), waiting, 1 << 20, 5))
-                .isEqualTo(new BlockQueue(5, 5L * Transaction.MIN_BYTES, 1, true));
+                .isEqualTo(new BlockQueue(5, 5L * CoinTransaction.MIN_BYTES, 1, true));
         assertThat(BlockQueue.of(waiting.getLast(), waiting, 1 << 20, 8))
-                .isEqualTo(new BlockQueue(7, 7L * Transaction.MIN_BYTES, 1, false));
+                .isEqualTo(new BlockQueue(7, 7L * CoinTransaction.MIN_BYTES, 1, false));
     }
 
     @Test
@@ -113,7 +114,7 @@ class FeeEstimatesTest {
     }
 
     private Mempool withRoomFor(int transactions) {
-        MempoolLimits limits = new MempoolLimits((long) transactions * Transaction.MIN_BYTES, 100, 100, 1_000);
+        MempoolLimits limits = new MempoolLimits((long) transactions * CoinTransaction.MIN_BYTES, 100, 100, 1_000);
         return new Mempool(chain, limits, new RecordingListener());
     }
 

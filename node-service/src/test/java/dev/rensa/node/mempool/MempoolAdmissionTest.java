@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.RecordingListener.Eviction;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -194,7 +195,7 @@ class MempoolAdmissionTest {
 
     @Test
     void shouldLetTheCheapestSendersLastNonceGoWhenFull() {
-        mempool = withLimits(new MempoolLimits(3 * Transaction.MIN_BYTES, 100, 100, 1_000));
+        mempool = withLimits(new MempoolLimits(3 * CoinTransaction.MIN_BYTES, 100, 100, 1_000));
         mempool.admit(alice().nonce(0).fee(5).build(), NOW);
         Transaction last = alice().nonce(1).fee(50).build();
         mempool.admit(last, NOW);
@@ -212,7 +213,7 @@ class MempoolAdmissionTest {
 
     @Test
     void shouldNotEvictTransactionsThatTheOfferDependsOn() {
-        mempool = withLimits(new MempoolLimits(Transaction.MIN_BYTES, 100, 100, 1_000));
+        mempool = withLimits(new MempoolLimits(CoinTransaction.MIN_BYTES, 100, 100, 1_000));
         mempool.admit(alice().nonce(0).fee(5).build(), NOW);
 
         assertThat(refusal(alice().nonce(1).fee(500)).reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);

@@ -6,6 +6,7 @@ import dev.rensa.node.mempool.PageQuery.Order;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ class MempoolModelTest {
 
     private static final int RUNS = 40;
     private static final int STEPS = 400;
-    private static final MempoolLimits LIMITS = new MempoolLimits(40L * Transaction.MIN_BYTES, 12, 15, 500);
+    private static final MempoolLimits LIMITS = new MempoolLimits(40L * CoinTransaction.MIN_BYTES, 12, 15, 500);
     private static final List<PublicKey> SENDERS =
             IntStream.range(0, 5).mapToObj(i -> Offers.key("sender " + i)).toList();
 
@@ -96,7 +97,7 @@ class MempoolModelTest {
         }
 
         private void mine() {
-            List<Transaction> chosen = mempool.select(random.nextInt(20) * Transaction.MIN_BYTES);
+            List<Transaction> chosen = mempool.select(random.nextInt(20) * CoinTransaction.MIN_BYTES);
             height++;
             mempool.chainChanged(chain.connect(chosen), now);
             chosen.forEach(transaction -> expected.remove(transaction.id()));

@@ -4,6 +4,7 @@ import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.nio.charset.StandardCharsets;
 
@@ -46,8 +47,8 @@ record Offers(int networkId, PublicKey sender, long nonce, long amount, long fee
 
     Transaction build() {
         byte[] memoBytes = memo.getBytes(StandardCharsets.UTF_8);
-        return Transaction.decode(new ByteWriter(Transaction.MAX_BYTES)
-                .writeU8(Transaction.VERSION)
+        return Transaction.decode(new ByteWriter(CoinTransaction.MAX_BYTES)
+                .writeU8(CoinTransaction.VERSION)
                 .writeInt(networkId)
                 .writeFixed(sender)
                 .writeU63(nonce)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.gossip.RelayListener.CompactOutcome;
 import dev.rensa.node.gossip.RelayListener.TransactionEvent;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,9 +41,9 @@ class RelayBudgetTest {
         double bytes = (double) traffic.bytes() / nodes / transactions;
         System.out.printf(
                 "%d nodes, %d transactions: %.1f bytes a transaction and node, %.2f times its size; %s%n",
-                nodes, transactions, bytes, bytes / Transaction.MIN_BYTES, traffic);
+                nodes, transactions, bytes, bytes / CoinTransaction.MIN_BYTES, traffic);
         assertThat(transactions).isGreaterThan(1_000);
-        assertThat(bytes / Transaction.MIN_BYTES).isLessThanOrEqualTo(budget);
+        assertThat(bytes / CoinTransaction.MIN_BYTES).isLessThanOrEqualTo(budget);
         assertThat(traffic.of(TransactionEvent.DUPLICATE)).isLessThanOrEqualTo(transactions * nodes / 100);
         assertRebuilt(traffic, nodes);
         world.checkEverything();

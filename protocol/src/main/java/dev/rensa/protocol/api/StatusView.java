@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     version
  * @param finalHeight height of the newest final block; null where blocks are mined, and never final
  * @param role {@code validator} or {@code follower}; null where blocks are mined
+ * @param ledger null from a node that knows only rules 1
  */
 public record StatusView(
         String nodeKey,
@@ -46,13 +47,22 @@ public record StatusView(
         @Nullable ClockView clock,
         @Nullable String consensus,
         @Nullable Long finalHeight,
-        @Nullable String role) {
+        @Nullable String role,
+        @Nullable LedgerView ledger) {
 
     /** Consensus by proof of work. */
     public static final String WORK = "work";
 
     /** Consensus by the votes of validators. */
     public static final String QUORUM = "quorum";
+
+    /**
+     * The rules and the time of the ledger.
+     *
+     * @param rules the version of the tip's rules; assets exist from 2 on
+     * @param timeMillis the time that a block would get now. Deadlines and last days refer to it
+     */
+    public record LedgerView(int rules, long timeMillis) {}
 
     /**
      * The progress of synchronisation.

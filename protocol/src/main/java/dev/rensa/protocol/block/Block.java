@@ -24,7 +24,7 @@ public final class Block {
     public static final int MAX_TRANSACTION_BYTES = 32 * 1024 * 1024;
 
     /** Maximum number of transactions in a block, by the smallest transaction there can be. */
-    public static final int MAX_TRANSACTIONS = MAX_TRANSACTION_BYTES / Transaction.MIN_BYTES;
+    public static final int MAX_TRANSACTIONS = MAX_TRANSACTION_BYTES / Transaction.SMALLEST_BYTES;
 
     private final BlockHeader header;
     private final BlockHash hash;
@@ -34,7 +34,7 @@ public final class Block {
     /** Computed lazily. Concurrent threads compute the same value. */
     private @Nullable Hash computedRoot;
 
-    public Block(BlockHeader header, List<Transaction> transactions) {
+    public Block(BlockHeader header, List<? extends Transaction> transactions) {
         this.header = header;
         this.hash = header.hash();
         this.transactions = List.copyOf(transactions);
@@ -78,16 +78,16 @@ public final class Block {
 
     /** Reads a body alone, as it is stored and sent beside a known header. */
     public static List<Transaction> readBody(ByteReader reader) {
-        return reader.readList(MAX_TRANSACTIONS, Transaction.MIN_BYTES, Transaction::read);
+        return reader.readList(MAX_TRANSACTIONS, Transaction.SMALLEST_BYTES, Transaction::read);
     }
 
     /** Writes a body alone: a u32 count and the transactions. */
-    public static void writeBody(ByteWriter writer, List<Transaction> transactions) {
+    public static void writeBody(ByteWriter writer, List<? extends Transaction> transactions) {
         writer.writeList(transactions, (w, transaction) -> transaction.write(w));
     }
 
     /** The root that a header over these transactions must carry. */
-    public static Hash transactionsRoot(List<Transaction> transactions) {
+    public static Hash transactionsRoot(List<? extends Transaction> transactions) {
         return MerkleTree.root(transactions.stream().map(Transaction::id).toList());
     }
 

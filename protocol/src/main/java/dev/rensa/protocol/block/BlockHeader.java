@@ -11,7 +11,7 @@ import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.CompactTarget;
 
 /**
- * A block header, version 1.
+ * A block header.
  *
  * <pre>
  * offset 0     4       12      44                76         108              116         120     152    160
@@ -19,6 +19,7 @@ import dev.rensa.protocol.work.CompactTarget;
  *        ver   height  parent  transactionsRoot  stateRoot  timestampMillis  targetBits  miner   nonce
  * </pre>
  *
+ * @param version the {@link RulesVersion} of the block
  * @param height distance from block 0
  * @param parent the block before; for block 0 the genesis hash
  * @param transactionsRoot RFC 6962 root over the ids of the block's transactions
@@ -29,6 +30,7 @@ import dev.rensa.protocol.work.CompactTarget;
  * @param nonce 0 to 2⁶³ − 1, free for the miner to choose
  */
 public record BlockHeader(
+        int version,
         long height,
         BlockHash parent,
         Hash transactionsRoot,
@@ -38,14 +40,24 @@ public record BlockHeader(
         PublicKey miner,
         long nonce) {
 
-    /** The only version so far. */
-    public static final int VERSION = 1;
-
     /** Width in bytes. */
     public static final int BYTES = 160;
 
     /** The offset of the nonce, for miners that increment it in place. */
     public static final int NONCE_OFFSET = 152;
+
+    /** A header under rules 1. */
+    public BlockHeader(
+            long height,
+            BlockHash parent,
+            Hash transactionsRoot,
+            Hash stateRoot,
+            long timestampMillis,
+            CompactTarget target,
+            PublicKey miner,
+            long nonce) {
+        this(RulesVersion.COIN, height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, nonce);
+    }
 
     /**
      * Decodes exactly one header.
@@ -63,12 +75,21 @@ public record BlockHeader(
      */
     public static BlockHeader read(ByteReader reader) {
         int version = reader.readInt();
-        if (version != VERSION) {
+        if (!RulesVersion.isKnown(version)) {
             throw new MalformedException(
                     RejectionReason.UNKNOWN_VERSION,
-                    "block version " + Integer.toUnsignedString(version) + " is unknown; this network uses version "
-                            + VERSION);
+                    "block version " + Integer.toUnsignedString(version)
+                            + " is unknown; this program knows versions up to " + RulesVersion.NEWEST);
         }
+        return readFields(version, reader);
+    }
+
+    /** Reads a header that may have later rules. All versions keep the layout, so that old nodes see a switch. */
+    public static BlockHeader readAnyVersion(ByteReader reader) {
+        return readFields(reader.readU31(), reader);
+    }
+
+    private static BlockHeader readFields(int version, ByteReader reader) {
         long height = reader.readU63();
         BlockHash parent = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
         Hash transactionsRoot = reader.readFixed(Hash.LENGTH, Hash::of);
@@ -77,11 +98,12 @@ public record BlockHeader(
         CompactTarget target = CompactTarget.read(reader);
         PublicKey miner = reader.readFixed(PublicKey.LENGTH, PublicKey::of);
         long nonce = reader.readU63();
-        return new BlockHeader(height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, nonce);
+        return new BlockHeader(
+                version, height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, nonce);
     }
 
     public void write(ByteWriter writer) {
-        writer.writeInt(VERSION)
+        writer.writeInt(version)
                 .writeU63(height)
                 .writeFixed(parent)
                 .writeFixed(transactionsRoot)
@@ -106,11 +128,19 @@ public record BlockHeader(
 
     /** The same header with another content of the field for the state root. */
     public BlockHeader withStateRoot(Hash newStateRoot) {
-        return new BlockHeader(height, parent, transactionsRoot, newStateRoot, timestampMillis, target, miner, nonce);
+        return new BlockHeader(
+                version, height, parent, transactionsRoot, newStateRoot, timestampMillis, target, miner, nonce);
+    }
+
+    /** The same header under other rules. */
+    public BlockHeader withVersion(int rules) {
+        return new BlockHeader(
+                rules, height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, nonce);
     }
 
     /** The same header with another nonce. */
     public BlockHeader withNonce(long newNonce) {
-        return new BlockHeader(height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, newNonce);
+        return new BlockHeader(
+                version, height, parent, transactionsRoot, stateRoot, timestampMillis, target, miner, newNonce);
     }
 }

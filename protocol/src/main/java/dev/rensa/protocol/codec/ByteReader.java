@@ -59,6 +59,20 @@ public final class ByteReader {
         return source[take(1)] & 0xff;
     }
 
+    /** A byte that is 0 or 1. */
+    public boolean readFlag() {
+        int value = readU8();
+        if (value > 1) {
+            throw new MalformedException(RejectionReason.NOT_CANONICAL, "a flag is " + value + ", not 0 or 1");
+        }
+        return value == 1;
+    }
+
+    /** The unsigned byte that lies {@code distance} bytes ahead, or −1 beyond the end. Nothing is consumed. */
+    public int peekU8(int distance) {
+        return distance < remaining() ? source[position + distance] & 0xff : -1;
+    }
+
     /** An unsigned 16-bit integer, 0 to 65,535. */
     public int readU16() {
         int at = take(2);

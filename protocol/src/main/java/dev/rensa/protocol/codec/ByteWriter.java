@@ -44,6 +44,10 @@ public final class ByteWriter {
         return this;
     }
 
+    public ByteWriter writeFlag(boolean value) {
+        return writeU8(value ? 1 : 0);
+    }
+
     public ByteWriter writeU16(int value) {
         requireRange(value, 0xffff);
         int at = reserve(2);

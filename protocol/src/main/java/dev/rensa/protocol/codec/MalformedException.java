@@ -2,6 +2,7 @@ package dev.rensa.protocol.codec;
 
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bytes that do not have the canonical form. Thrown by decoders and turned into a {@link Rejection} at the boundary
@@ -14,15 +15,21 @@ public final class MalformedException extends RuntimeException {
 
     private final RejectionReason reason;
     private final String detail;
+    private final @Nullable Integer operation;
 
     public MalformedException(RejectionReason reason, String detail) {
-        super(detail, null, false, false);
-        this.reason = reason;
-        this.detail = detail;
+        this(new Rejection(reason, detail));
+    }
+
+    public MalformedException(Rejection rejection) {
+        super(rejection.detail(), null, false, false);
+        this.reason = rejection.reason();
+        this.detail = rejection.detail();
+        this.operation = rejection.operation();
     }
 
     /** The reason and its sentence. */
     public Rejection rejection() {
-        return new Rejection(reason, detail);
+        return new Rejection(reason, detail, operation);
     }
 }

@@ -3,17 +3,23 @@ package dev.rensa.protocol.execution;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.List;
 
-/** One change of one account's balance. Effects follow from a transaction or a block alone, without a state. */
+/** One change of one account's coins. Effects follow from a transaction or a block alone, without a state. */
 public sealed interface Effect {
 
     /** The effects of a transaction, in the order in which they are applied. */
     static List<Effect> of(Transaction transaction) {
-        return List.of(
-                new Debit(transaction.sender(), transaction.amount(), transaction.fee()),
-                new Credit(transaction.recipient(), transaction.amount()));
+        return switch (transaction) {
+            case CoinTransaction coin ->
+                List.of(
+                        new Debit(coin.sender(), coin.amount(), coin.fee()),
+                        new Credit(coin.recipient(), coin.amount()));
+            case AssetTransaction _ -> List.of(new Debit(transaction.sender(), Amount.ZERO, transaction.fee()));
+        };
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.rensa.protocol.execution;
 
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.StateKey;
@@ -44,7 +45,7 @@ public record Reservation(Amount debits) {
     public ExecutionResult tryOut(Transaction transaction, AccountState sender) {
         StateOverlay state = new StateOverlay(StateKey::absent);
         state.put(new AccountState(sender.key(), available(sender), transaction.nonce()));
-        return StateTransition.apply(transaction, state);
+        return StateTransition.apply(transaction, new BlockContext(RulesVersion.COIN, 0, ""), state);
     }
 
     private static Amount debitsOf(Transaction transaction) {

@@ -1,10 +1,15 @@
 package dev.rensa.protocol.execution;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -21,14 +26,14 @@ public final class StateTransition {
     private StateTransition() {}
 
     /** Applies a transaction completely or not at all. */
-    public static ExecutionResult apply(Transaction transaction, StateOverlay state) {
+    public static ExecutionResult apply(Transaction transaction, BlockContext context, StateOverlay state) {
         List<Effect> effects = Effect.of(transaction);
-        Optional<Rejection> rejection = state.atomically(() -> {
-            Optional<Rejection> broken = useNonce(transaction, state);
-            for (int i = 0; broken.isEmpty() && i < effects.size(); i++) {
-                broken = applyEffect(effects.get(i), state);
-            }
-            return broken;
+        Optional<Rejection> rejection = state.atomically(() -> switch (transaction) {
+            case CoinTransaction _ -> pay(transaction, effects, state);
+            case AssetTransaction it ->
+                checkSender(it, context, state)
+                        .or(() -> pay(it, effects, state))
+                        .or(() -> operate(it, context, state));
         });
         return rejection.isEmpty()
                 ? new ExecutionResult.Applied(effects)
@@ -36,13 +41,14 @@ public final class StateTransition {
     }
 
     /** Applies a block completely or not at all, and says which rule its first wrong transaction breaks. */
-    public static Optional<Rejection> apply(Block block, Amount subsidy, StateOverlay state) {
+    public static Optional<Rejection> apply(Block block, Genesis genesis, StateOverlay state) {
+        BlockContext context = BlockContext.of(block.header(), genesis);
         state.preload(keysOf(block));
         return state.atomically(() -> {
             // R-B4: transactions are applied in order, each on the state after the ones before it.
             List<Transaction> transactions = block.transactions();
             for (int i = 0; i < transactions.size(); i++) {
-                if (apply(transactions.get(i), state) instanceof ExecutionResult.Rejected(Rejection why)) {
+                if (apply(transactions.get(i), context, state) instanceof ExecutionResult.Rejected(Rejection why)) {
                     return Optional.of(
                             why.reason() == RejectionReason.MONEY_OVERFLOW
                                     ? why
@@ -51,23 +57,37 @@ public final class StateTransition {
             }
             // R-B5: the miner is paid after the last transaction, so it cannot spend the reward in the same block.
             try {
-                return applyEffect(Effect.reward(block, subsidy), state);
+                return applyEffect(Effect.reward(block, genesis.subsidyAt(block.height())), state);
             } catch (ArithmeticException _) {
                 return overflow("the reward of the block");
             }
         });
     }
 
-    /** The keys of all entries that a block may change. Keys may repeat. */
+    /** The keys of the accounts and lots that a block may change. Keys may repeat. */
     public static List<StateKey> keysOf(Block block) {
         List<StateKey> keys = new ArrayList<>(2 * block.transactions().size() + 1);
         for (Transaction transaction : block.transactions()) {
             for (Effect effect : Effect.of(transaction)) {
                 keys.add(new AccountKey(effect.account()));
             }
+            if (transaction instanceof AssetTransaction assets) {
+                addLots(assets, keys);
+            }
         }
         keys.add(new AccountKey(block.header().miner()));
         return keys;
+    }
+
+    private static void addLots(AssetTransaction transaction, List<StateKey> keys) {
+        for (AssetOperation operation : transaction.operations()) {
+            for (LotChange change : LotChange.of(operation, transaction.sender())) {
+                keys.add(change.lot());
+                if (change.change() > 0) {
+                    keys.add(new KnownAccountKey(change.holder()));
+                }
+            }
+        }
     }
 
     /**
@@ -78,6 +98,45 @@ public final class StateTransition {
         return new Rejection(
                 RejectionReason.INVALID_TRANSACTION,
                 "transaction " + index + " (" + transaction.id() + ") is rejected as " + why);
+    }
+
+    private static Optional<Rejection> pay(Transaction transaction, List<Effect> effects, StateOverlay state) {
+        Optional<Rejection> broken = useNonce(transaction, state);
+        for (int i = 0; broken.isEmpty() && i < effects.size(); i++) {
+            broken = applyEffect(effects.get(i), state);
+        }
+        return broken;
+    }
+
+    /** R-A3: version 2 needs rules 2, and a sender that the ledger knows. Free transactions of new keys would fill it. */
+    private static Optional<Rejection> checkSender(
+            AssetTransaction transaction, BlockContext context, StateOverlay state) {
+        if (!context.hasAssets()) {
+            return reject(
+                    RejectionReason.UNKNOWN_VERSION, "transaction version 2 is unknown; this network uses version 1");
+        }
+        return state.knows(transaction.sender())
+                ? Optional.empty()
+                : reject(
+                        RejectionReason.UNKNOWN_SENDER,
+                        "the sender has never received coins or assets, so it may not send");
+    }
+
+    /** R-A4: operations are applied in order, and the fee covers all definitions. */
+    private static Optional<Rejection> operate(AssetTransaction transaction, BlockContext context, StateOverlay state) {
+        List<AssetOperation> operations = transaction.operations();
+        long feeLeftMon = transaction.fee().mon();
+        for (int i = 0; i < operations.size(); i++) {
+            AssetOperation operation = operations.get(i);
+            feeLeftMon -= operation instanceof AssetOperation.Define ? OperationRules.DEFINITION_FEE.mon() : 0;
+            Optional<Rejection> broken = feeLeftMon < 0
+                    ? reject(RejectionReason.FEE_BELOW_MINIMUM, "each definition requires a fee of one coin")
+                    : OperationRules.apply(operation, transaction.sender(), context, state);
+            if (broken.isPresent()) {
+                return Optional.of(broken.get().inOperation(i, operation.kind().code()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** R-T3: a sender's transactions follow one another without gap or repetition. */

@@ -2,6 +2,7 @@ package dev.rensa.protocol.genesis;
 
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
@@ -60,6 +61,7 @@ public record Genesis(
 
     private static final int WORK_VERSION = 1;
     private static final int QUORUM_VERSION = 2;
+    private static final int ASSETS_VERSION = 3;
 
     /**
      * Sorts the allocations and checks every bound.
@@ -160,6 +162,7 @@ public record Genesis(
     public Block block0() {
         return new Block(
                 new BlockHeader(
+                        firstRules(),
                         0,
                         BlockHash.of(hash().toBytes()),
                         MerkleTree.root(List.of()),
@@ -203,7 +206,7 @@ public record Genesis(
     /** The canonical encoding, which docs/protocol.md lays out. */
     public byte[] toBytes() {
         ByteWriter writer = new ByteWriter(256 + allocations.size() * 40)
-                .writeU8(quorum.isPresent() ? QUORUM_VERSION : WORK_VERSION)
+                .writeU8(encodingVersion())
                 .writeSized16(name.getBytes(StandardCharsets.UTF_8))
                 .writeSized16(addressPrefix.getBytes(StandardCharsets.UTF_8))
                 .writeSized16(coinSymbol.getBytes(StandardCharsets.UTF_8))
@@ -224,6 +227,21 @@ public record Genesis(
                                 .writeU63(allocation.amount().mon()));
         quorum.ifPresent(rules -> writer.writeList(rules.validators().keys(), ByteWriter::writeFixed)
                 .writeU63(rules.heartbeatMillis()));
+        if (encodingVersion() == ASSETS_VERSION) {
+            writer.writeU31(firstRules());
+        }
         return writer.toBytes();
+    }
+
+    private int encodingVersion() {
+        if (quorum.isEmpty()) {
+            return WORK_VERSION;
+        }
+        return firstRules() == RulesVersion.COIN ? QUORUM_VERSION : ASSETS_VERSION;
+    }
+
+    /** The {@link RulesVersion} of block 0. */
+    public int firstRules() {
+        return quorum.map(QuorumRules::rules).orElse(RulesVersion.COIN);
     }
 }

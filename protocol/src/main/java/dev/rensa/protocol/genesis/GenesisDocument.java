@@ -3,6 +3,7 @@ package dev.rensa.protocol.genesis;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -59,8 +61,13 @@ public record GenesisDocument(
      * The rules of validators. Only quorum networks have them.
      *
      * @param validators keys of their nodes, 64 hexadecimal digits each
+     * @param rules the version of the rules at block 0; absent for 1
      */
-    public record QuorumDocument(List<String> validators, long heartbeatMillis) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record QuorumDocument(
+            List<String> validators,
+            long heartbeatMillis,
+            @Nullable Integer rules) {}
 
     /**
      * Reads a document.
@@ -121,7 +128,8 @@ public record GenesisDocument(
                                 rules.validators().keys().stream()
                                         .map(PublicKey::toHex)
                                         .toList(),
-                                rules.heartbeatMillis()))
+                                rules.heartbeatMillis(),
+                                rules.rules() == RulesVersion.COIN ? null : rules.rules()))
                         .orElse(null));
     }
 
@@ -184,7 +192,8 @@ public record GenesisDocument(
                         new Validators(quorum.validators().stream()
                                 .map(PublicKey::fromHex)
                                 .toList()),
-                        quorum.heartbeatMillis()));
+                        quorum.heartbeatMillis(),
+                        Objects.requireNonNullElse(quorum.rules(), RulesVersion.COIN)));
     }
 
     private Retargeting toRetargeting() {

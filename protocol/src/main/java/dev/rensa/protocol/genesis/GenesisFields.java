@@ -18,8 +18,7 @@ final class GenesisFields {
     private static final Set<String> ALLOCATION = namesOf(AddressAllocation.class);
     private static final Set<String> QUORUM = namesOf(QuorumDocument.class);
 
-    /** The only optional field. */
-    private static final String OPTIONAL = "quorum";
+    private static final Set<String> OPTIONAL = Set.of("quorum", "rules");
 
     private GenesisFields() {}
 
@@ -54,14 +53,14 @@ final class GenesisFields {
         }
         Set<String> missing = new TreeSet<>(expected);
         missing.removeAll(seen);
-        missing.remove(OPTIONAL);
+        missing.removeAll(OPTIONAL);
         if (!missing.isEmpty()) {
             throw refused(parser, "missing: `" + String.join("`, `", missing) + "`");
         }
     }
 
     private static void checkInner(JsonParser parser, String name) throws IOException {
-        if (name.equals(OPTIONAL)) {
+        if (name.equals("quorum")) {
             checkObject(parser, QUORUM);
         } else {
             parser.skipChildren();

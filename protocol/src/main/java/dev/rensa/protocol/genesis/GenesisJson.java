@@ -99,7 +99,7 @@ final class GenesisJson {
         if (e.getPath().isEmpty()) {
             return "a genesis must be a single JSON object";
         }
-        if (type == long.class || type == int.class) {
+        if (type == long.class || type == int.class || type == Integer.class) {
             return name(e) + " must be a whole number";
         }
         if (type == String.class) {

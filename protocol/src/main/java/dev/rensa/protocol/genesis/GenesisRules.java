@@ -1,8 +1,9 @@
 package dev.rensa.protocol.genesis;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.work.CompactTarget;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -45,9 +46,9 @@ final class GenesisRules {
         require(halvingInterval >= 1, "halvingInterval", "must be at least 1");
         require(checkpointInterval >= 1, "checkpointInterval", "must be at least 1");
         require(
-                maxBlockBytes >= Transaction.MAX_BYTES && maxBlockBytes <= Block.MAX_TRANSACTION_BYTES,
+                maxBlockBytes >= CoinTransaction.MAX_BYTES && maxBlockBytes <= Block.MAX_TRANSACTION_BYTES,
                 "maxBlockBytes",
-                "must be " + Transaction.MAX_BYTES + " to " + Block.MAX_TRANSACTION_BYTES);
+                "must be " + CoinTransaction.MAX_BYTES + " to " + Block.MAX_TRANSACTION_BYTES);
         require(
                 allocations.size() <= Genesis.MAX_ALLOCATIONS,
                 "allocations",
@@ -94,6 +95,7 @@ final class GenesisRules {
                     rules.heartbeatMillis() >= spacingMillis && rules.heartbeatMillis() <= DAY_MILLIS,
                     "quorum",
                     "must have a `heartbeatMillis` of `spacingMillis` to " + DAY_MILLIS);
+            require(RulesVersion.isKnown(rules.rules()), "quorum", "must have `rules` of 1 to " + RulesVersion.NEWEST);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rensa.protocol.state;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
@@ -10,16 +12,18 @@ import dev.rensa.protocol.verdict.RejectionReason;
  * One leaf of the state. Its canonical bytes are those of its key, followed by its value. Storage, undo records, state
  * roots and snapshots handle all kinds of entries alike.
  *
- * <p>A new kind needs a record here, a {@link StateKey}, and a case in {@link #readPossiblyEmpty}. The byte after the
- * first 32 can tell the kinds apart, because it is below 0x80 in an account.
+ * <p>A new kind needs a {@link HashedEntry}, a {@link HashedKey}, and a case in {@link HashedEntry#read}.
  */
-public sealed interface StateEntry permits AccountState {
+public sealed interface StateEntry permits AccountState, HashedEntry {
 
     /** Bytes of the smallest entry. */
     int MIN_BYTES = AccountState.BYTES;
 
+    /** Bytes of the largest entry, an asset with the longest definition. */
+    int MAX_BYTES = HashedKey.BYTES + AssetId.LENGTH + Short.BYTES + AssetDefinition.MAX_BYTES + AccountState.BYTES;
+
     /** Bytes of the longest key. */
-    int MAX_KEY_BYTES = PublicKey.LENGTH;
+    int MAX_KEY_BYTES = HashedKey.BYTES;
 
     /**
      * Reads one entry of a state; bytes may follow it.
@@ -31,7 +35,7 @@ public sealed interface StateEntry permits AccountState {
         if (entry.isEmpty()) {
             throw new MalformedException(
                     RejectionReason.NOT_CANONICAL,
-                    "a state must not contain an account without coins and transactions");
+                    "a state must not contain an empty entry, such as an account without coins and transactions");
         }
         return entry;
     }
@@ -42,7 +46,7 @@ public sealed interface StateEntry permits AccountState {
      * @throws MalformedException if the form is not canonical
      */
     static StateEntry readPossiblyEmpty(ByteReader reader) {
-        return AccountState.read(reader);
+        return reader.peekU8(PublicKey.LENGTH) < 0x80 ? AccountState.read(reader) : HashedEntry.read(reader);
     }
 
     StateKey stateKey();

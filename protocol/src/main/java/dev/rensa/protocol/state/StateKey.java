@@ -4,7 +4,7 @@ package dev.rensa.protocol.state;
  * Names one {@link StateEntry}. Senders choose keys, and with them hash codes. Each kind of key is therefore
  * {@link Comparable} to itself, which keeps a hash map fast when codes collide.
  */
-public sealed interface StateKey permits AccountKey {
+public sealed interface StateKey permits AccountKey, HashedKey {
 
     /** The bytes that order the entries of a state. The first two are the bucket. */
     byte[] toBytes();

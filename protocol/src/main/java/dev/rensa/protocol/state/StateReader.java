@@ -1,7 +1,10 @@
 package dev.rensa.protocol.state;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import java.util.List;
+import java.util.Optional;
 
 /** Read access to one state. */
 @FunctionalInterface
@@ -18,5 +21,30 @@ public interface StateReader {
     /** An account; an empty one if it was never used. */
     default AccountState account(PublicKey key) {
         return (AccountState) entry(new AccountKey(key));
+    }
+
+    /** Whether an account has had coins, sent a transaction, received an asset or become an issuer. */
+    default boolean knows(PublicKey key) {
+        return !account(key).isEmpty() || !entry(new KnownAccountKey(key)).isEmpty();
+    }
+
+    default Optional<AssetState> asset(AssetId id) {
+        return entry(new AssetKey(id)) instanceof AssetState asset ? Optional.of(asset) : Optional.empty();
+    }
+
+    /** The asset with a symbol. */
+    default Optional<AssetState> asset(String symbol) {
+        return AssetDefinition.isSymbol(symbol)
+                ? asset(((SymbolState) entry(new SymbolKey(symbol))).asset())
+                : Optional.empty();
+    }
+
+    /** A lot, expired or not; an empty one if there is none. */
+    default Lot lot(LotKey key) {
+        return (Lot) entry(key);
+    }
+
+    default Standing standing(PublicKey account, AssetId asset) {
+        return (Standing) entry(new StandingKey(account, asset));
     }
 }

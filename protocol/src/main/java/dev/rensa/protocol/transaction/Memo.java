@@ -1,5 +1,6 @@
 package dev.rensa.protocol.transaction;
 
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
@@ -34,6 +35,16 @@ public final class Memo {
         } catch (CharacterCodingException e) {
             throw new MalformedException(RejectionReason.MEMO_NOT_UTF8, "the memo is not valid Unicode text");
         }
+    }
+
+    /** R-T7: reads a length and a memo, which is short, and canonical UTF-8. */
+    static String read(ByteReader reader) {
+        int length = reader.readU16();
+        if (length > MAX_BYTES) {
+            throw new MalformedException(
+                    RejectionReason.MEMO_TOO_LONG, "the memo takes " + length + " bytes; the limit is " + MAX_BYTES);
+        }
+        return decode(reader.readBytes(length));
     }
 
     /**

@@ -1,16 +1,18 @@
 package dev.rensa.protocol.transaction;
 
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.OptionalInt;
 
 /**
- * What a sender signs: a transaction without its signature. {@link #of} and the {@code with…} methods make it, so only
+ * What the sender of a {@link CoinTransaction} signs. {@link #of} and the {@code with…} methods make it, so only
  * callers that use an optional field name it.
  *
  * @param networkId the first four bytes of block 0's hash
@@ -32,8 +34,35 @@ public record TransferBody(
         long validUntil,
         String memo) {
 
-    /** BIP-340 tag of the message that is signed. */
-    static final String SIGNATURE_TAG = "rensa/transaction";
+    private static final int MEMO_LENGTH_OFFSET = 101;
+
+    /** Reads the fields between the version and the signature. */
+    static TransferBody read(ByteReader reader) {
+        int networkId = reader.readInt();
+        PublicKey sender = reader.readFixed(PublicKey.LENGTH, PublicKey::of);
+        long nonce = reader.readU63();
+        PublicKey recipient = reader.readFixed(PublicKey.LENGTH, PublicKey::of);
+        Amount amount = Amount.ofMon(reader.readU63());
+        // R-T4: the amount is positive, and amount and fee have a sum.
+        if (amount.isZero()) {
+            throw new MalformedException(RejectionReason.AMOUNT_NOT_POSITIVE, "the amount must be at least 1 mon");
+        }
+        Amount fee = Amount.ofMon(reader.readU63());
+        if (amount.mon() > Long.MAX_VALUE - fee.mon()) {
+            throw new MalformedException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "amount and fee together exceed 2^63 - 1 mon");
+        }
+        return new TransferBody(networkId, sender, nonce, recipient, amount, fee, reader.readU63(), Memo.read(reader));
+    }
+
+    static OptionalInt sizeAt(byte[] bytes, int offset) {
+        int at = offset + MEMO_LENGTH_OFFSET;
+        int size = CoinTransaction.MIN_BYTES
+                + ((Byte.toUnsignedInt(bytes[at]) << Byte.SIZE) | Byte.toUnsignedInt(bytes[at + 1]));
+        return size > CoinTransaction.MAX_BYTES || bytes.length - offset < size
+                ? OptionalInt.empty()
+                : OptionalInt.of(size);
+    }
 
     /** A transfer without fee and memo that never expires. */
     public static TransferBody of(int networkId, PublicKey sender, long nonce, PublicKey recipient, Amount amount) {
@@ -61,11 +90,10 @@ public record TransferBody(
      * @param auxiliaryRandomness 32 bytes. BIP-340 recommends fresh ones against side channels, and is safe with any.
      *     The same bytes give the same transaction
      */
-    public Transaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
+    public CoinTransaction sign(PrivateKey key, BlockHash network, byte[] auxiliaryRandomness) {
         byte[] unsigned = encode();
-        Signature signature =
-                Schnorr.sign(key, TransactionDigest.message(network, unsigned, unsigned.length), auxiliaryRandomness);
-        return join(unsigned, signature);
+        return (CoinTransaction)
+                Transaction.join(unsigned, TransactionDigest.sign(key, network, unsigned, auxiliaryRandomness));
     }
 
     /**
@@ -73,21 +101,14 @@ public record TransferBody(
      *
      * @throws MalformedException if a field breaks a rule of form
      */
-    public Transaction withSignature(Signature signature) {
-        return join(encode(), signature);
-    }
-
-    private static Transaction join(byte[] unsigned, Signature signature) {
-        return Transaction.decode(new ByteWriter(unsigned.length + Signature.LENGTH)
-                .writeBytes(unsigned)
-                .writeBytes(signature.toBytes())
-                .toBytes());
+    public CoinTransaction withSignature(Signature signature) {
+        return (CoinTransaction) Transaction.join(encode(), signature);
     }
 
     private byte[] encode() {
         byte[] memoBytes = Memo.encode(memo);
-        return new ByteWriter(Transaction.MIN_BYTES + memoBytes.length)
-                .writeU8(Transaction.VERSION)
+        return new ByteWriter(CoinTransaction.MIN_BYTES + memoBytes.length)
+                .writeU8(CoinTransaction.VERSION)
                 .writeInt(networkId)
                 .writeFixed(sender)
                 .writeU63(nonce)

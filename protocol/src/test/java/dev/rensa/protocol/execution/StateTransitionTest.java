@@ -10,7 +10,9 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.HashedKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
@@ -23,12 +25,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StateTransitionTest {
     private static final Genesis GENESIS = DevelopmentGenesis.get();
+    private static final BlockContext CONTEXT = BlockContext.of(GENESIS.block0().header(), GENESIS);
     private static final PrivateKey SIGNER = PrivateKey.of(HexFormat.of().parseHex("01".repeat(32)));
     private static final PublicKey ALICE = SIGNER.publicKey();
     private static final PublicKey BOB = PublicKey.fromHex("02".repeat(32));
@@ -45,7 +49,7 @@ class StateTransitionTest {
     void shouldApplyATransferAndYieldItsEffects() {
         store(account(ALICE, 100, 4));
 
-        ExecutionResult result = StateTransition.apply(transfer(4, BOB, 97, 3), state);
+        ExecutionResult result = StateTransition.apply(transfer(4, BOB, 97, 3), CONTEXT, state);
 
         assertThat(result)
                 .isEqualTo(new ExecutionResult.Applied(List.of(
@@ -61,7 +65,7 @@ class StateTransitionTest {
         store(account(ALICE, 100, 4));
         store(account(BOB, Long.MAX_VALUE - 10, 0));
 
-        ExecutionResult result = StateTransition.apply(transfer(nonce, BOB, amount, 3), state);
+        ExecutionResult result = StateTransition.apply(transfer(nonce, BOB, amount, 3), CONTEXT, state);
 
         assertThat(((ExecutionResult.Rejected) result).rejection().reason()).isEqualTo(reason);
         assertThat(state.changed()).isEmpty();
@@ -72,9 +76,9 @@ class StateTransitionTest {
         store(account(ALICE, 100, 0));
         Transaction covered = transfer(0, ALICE, 97, 3);
 
-        assertThat(StateTransition.apply(transfer(0, ALICE, 98, 3), state))
+        assertThat(StateTransition.apply(transfer(0, ALICE, 98, 3), CONTEXT, state))
                 .isInstanceOf(ExecutionResult.Rejected.class);
-        StateTransition.apply(covered, state);
+        StateTransition.apply(covered, CONTEXT, state);
 
         assertThat(state.changed()).containsExactly(account(ALICE, 97, 1));
         assertThat(Effect.changeMon(covered, ALICE)).isEqualTo(-3);
@@ -85,21 +89,24 @@ class StateTransitionTest {
         store(account(ALICE, 100, 0));
         Block block = block(transfer(0, BOB, 10, 1), transfer(1, BOB, 20, 2));
 
-        assertThat(StateTransition.apply(block, Amount.ofMon(50), state)).isEmpty();
+        assertThat(StateTransition.apply(block, GENESIS, state)).isEmpty();
 
         assertThat(state.changed())
-                .containsExactlyInAnyOrder(account(ALICE, 67, 2), account(BOB, 30, 0), account(MINER, 53, 0));
+                .containsExactlyInAnyOrder(
+                        account(ALICE, 67, 2),
+                        account(BOB, 30, 0),
+                        account(MINER, GENESIS.subsidy().mon() + 3, 0));
         assertThat(reads).hasSize(3);
     }
 
     @Test
     void shouldRollBackAWholeBlockButNotWhatCameBefore() {
         store(account(ALICE, 100, 0));
-        StateTransition.apply(transfer(0, BOB, 10, 0), state);
+        StateTransition.apply(transfer(0, BOB, 10, 0), CONTEXT, state);
         Transaction uncovered = transfer(2, BOB, 70, 1);
 
         Optional<Rejection> rejection =
-                StateTransition.apply(block(transfer(1, BOB, 20, 0), uncovered), Amount.ofMon(50), state);
+                StateTransition.apply(block(transfer(1, BOB, 20, 0), uncovered), GENESIS, state);
 
         assertThat(rejection)
                 .contains(new Rejection(
@@ -111,10 +118,10 @@ class StateTransitionTest {
 
     @Test
     void shouldRejectARewardThatOverflows() {
+        store(account(MINER, Long.MAX_VALUE - 1, 0));
         store(account(ALICE, 100, 0));
 
-        Optional<Rejection> rejection =
-                StateTransition.apply(block(transfer(0, BOB, 1, 1)), Amount.ofMon(Long.MAX_VALUE), state);
+        Optional<Rejection> rejection = StateTransition.apply(block(transfer(0, BOB, 1, 1)), GENESIS, state);
 
         assertThat(rejection.map(Rejection::reason)).contains(RejectionReason.MONEY_OVERFLOW);
         assertThat(state.changed()).isEmpty();
@@ -122,7 +129,7 @@ class StateTransitionTest {
 
     @Test
     void shouldKeepEveryKindOfKeyComparableToItself() {
-        assertThat(StateKey.class.getPermittedSubclasses())
+        assertThat(Stream.concat(Stream.of(AccountKey.class), Stream.of(HashedKey.class.getPermittedSubclasses())))
                 .allSatisfy(kind -> assertThat(kind.getGenericInterfaces())
                         .extracting(type -> type.getTypeName())
                         .contains("java.lang.Comparable<" + kind.getName() + ">"));

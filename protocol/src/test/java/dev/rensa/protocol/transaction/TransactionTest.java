@@ -22,7 +22,7 @@ class TransactionTest {
 
         assertThat(decoded).isEqualTo(transaction);
         assertThat(decoded.id()).isEqualTo(transaction.id());
-        assertThat(decoded.body()).isEqualTo(transaction.body());
+        assertThat(((CoinTransaction) decoded).body()).isEqualTo(((CoinTransaction) transaction).body());
         assertThat(decoded.memo()).isEqualTo("気をつけて");
     }
 
@@ -30,7 +30,7 @@ class TransactionTest {
     void shouldHoldOnTheNetworkItWasSignedForAndOnNoOther() {
         Transaction transaction = sign("");
 
-        assertThat(transaction.size()).isEqualTo(Transaction.MIN_BYTES);
+        assertThat(transaction.size()).isEqualTo(CoinTransaction.MIN_BYTES);
         assertThat(transaction.isSignedFor(NETWORK)).isTrue();
         assertThat(transaction.isSignedFor(BlockHash.ZERO)).isFalse();
     }
@@ -42,7 +42,7 @@ class TransactionTest {
         System.arraycopy(bytes, 0, shifted, 3, bytes.length);
         Arrays.fill(shifted, 3 + 1 + 4, 3 + 1 + 4 + 32, (byte) 0xff);
 
-        assertThat(Transaction.sizeAt(shifted, 3)).hasValue(Transaction.MIN_BYTES + 4);
+        assertThat(Transaction.sizeAt(shifted, 3)).hasValue(CoinTransaction.MIN_BYTES + 4);
         assertThat(Transaction.sizeAt(shifted, 0)).isEmpty();
         assertThat(Transaction.sizeAt(shifted, 4)).isEmpty();
         assertThat(Transaction.sizeAt(Arrays.copyOf(shifted, shifted.length - 1), 3))

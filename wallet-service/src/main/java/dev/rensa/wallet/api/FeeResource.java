@@ -2,7 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.FeesView.FeeEstimateView;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.wallet.node.Fees;
 import dev.rensa.wallet.node.Nodes;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -45,7 +45,7 @@ public class FeeResource {
         FeesView current = fees.current();
         return new FeeRateList(
                 current.minimumFee(),
-                Transaction.MIN_BYTES,
+                CoinTransaction.MIN_BYTES,
                 current.estimates().stream()
                         .map(estimate -> new FeeRateView(
                                 estimate.urgency(), estimate.feePerKib(), blocks(estimate, current) * spacingMillis))

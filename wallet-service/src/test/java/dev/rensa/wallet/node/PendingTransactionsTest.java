@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -45,7 +46,7 @@ class PendingTransactionsTest {
             chain.fund(key.publicKey(), count);
             int network = Genesis.networkId(chain.network());
             chain.submit(LongStream.range(0, count)
-                    .mapToObj(
+                    .<Transaction>mapToObj(
                             nonce -> TransferBody.of(network, key.publicKey(), nonce, key.publicKey(), Amount.ofMon(1))
                                     .sign(key, chain.network(), new byte[32]))
                     .toList());

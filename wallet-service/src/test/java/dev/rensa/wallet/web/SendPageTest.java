@@ -6,7 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.WalletSteps;
@@ -50,7 +50,7 @@ class SendPageTest extends PageTestBase {
         assertThat(page.locator("h1 .chip")).hasText("pending");
         Chromium.requireAccessible(page);
         // The fake node asks 2 mon per byte for the next block, and the memo has 6 bytes.
-        int fee = 2 * (Transaction.MIN_BYTES + 6);
+        int fee = 2 * (CoinTransaction.MIN_BYTES + 6);
         Assertions.assertThat(WalletSteps.payments(wallet))
                 .extracting("recipient", "amount", "fee")
                 .containsExactly(Assertions.tuple(savings, 1_000_000_000 - fee, fee));

@@ -1,7 +1,7 @@
 package dev.rensa.node.app.settings;
 
 import dev.rensa.node.mining.MiningMode;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
@@ -277,7 +277,7 @@ public interface NodeConfig {
 
         /** Largest body of a single transaction, in bytes. A transaction must fit as hexadecimal digits in JSON. */
         @WithDefault("16384")
-        @Range(min = 4 * Transaction.MAX_BYTES, max = 1 << 20)
+        @Range(min = 4 * CoinTransaction.MAX_BYTES, max = 1 << 20)
         int maxTransactionBody();
 
         /** Maximum number of transactions of a batch. */

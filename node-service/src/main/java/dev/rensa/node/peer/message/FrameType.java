@@ -25,7 +25,7 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.state.BucketRoots;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.util.Arrays;
@@ -55,7 +55,10 @@ public enum FrameType {
     ANNOUNCE_TRANSACTIONS(32, TransactionMessages.ANNOUNCEMENT, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     GET_TRANSACTIONS(33, TransactionMessages.REQUEST, list(MAX_TRANSACTIONS, ShortIds.BYTES), request(WorkCost.USUAL)),
     TRANSACTIONS(
-            34, TransactionMessages.ANSWER, list(MAX_TRANSACTIONS, Transaction.MAX_BYTES), answerTo(GET_TRANSACTIONS)),
+            34,
+            TransactionMessages.ANSWER,
+            list(MAX_TRANSACTIONS, CoinTransaction.MAX_BYTES),
+            answerTo(GET_TRANSACTIONS)),
     TRANSACTIONS_GONE(35, TransactionMessages.GONE, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     WANT_RELAY(36, TransactionMessages.WANT_RELAY, bytes(Byte.BYTES), NOTICE),
 
@@ -252,6 +255,6 @@ public enum FrameType {
     private static MessageSizeLimit ofTransactions(int bytes, int bytesPerTransaction) {
         return new MessageSizeLimit(
                 bytes + Block.MAX_TRANSACTIONS * bytesPerTransaction,
-                maxBlockBytes -> bytes + maxBlockBytes / Transaction.MIN_BYTES * bytesPerTransaction);
+                maxBlockBytes -> bytes + maxBlockBytes / CoinTransaction.MIN_BYTES * bytesPerTransaction);
     }
 }

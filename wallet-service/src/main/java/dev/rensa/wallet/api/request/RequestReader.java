@@ -7,8 +7,8 @@ import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Memo;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.node.Network;
@@ -61,7 +61,8 @@ public final class RequestReader {
 
     private static Amount fee(RequestBodies.NewTransfer request, Network network, FeeAdvice advice, String memo) {
         if (!isGiven(request.fee())) {
-            return advice.of(request.urgency(), Transaction.MIN_BYTES + memo.getBytes(StandardCharsets.UTF_8).length);
+            return advice.of(
+                    request.urgency(), CoinTransaction.MIN_BYTES + memo.getBytes(StandardCharsets.UTF_8).length);
         }
         if (request.urgency() != null) {
             throw ProblemException.malformed("give either `fee` or `urgency`, not both");

@@ -32,7 +32,7 @@ public final class Signer {
 
     /** Whether a transaction was signed for the request of a transfer, with whatever nonce, fee and expiry. */
     boolean isSignedFor(Transfer transfer, Transaction transaction) {
-        return sign(transfer, transaction.body()).equals(transaction);
+        return sign(transfer, transaction.body1()).equals(transaction);
     }
 
     private Transaction sign(Transfer transfer, TransferBody body) {

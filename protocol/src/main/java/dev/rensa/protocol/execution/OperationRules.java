@@ -1,0 +1,282 @@
+package dev.rensa.protocol.execution;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AssetKey;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.Standing;
+import dev.rensa.protocol.state.SymbolKey;
+import dev.rensa.protocol.state.SymbolState;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Certify;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.Optional;
+
+/** Applies one operation of a sender (docs/protocol-assets.md). The caller rolls back after a rejection. */
+public final class OperationRules {
+
+    /** Twenty years. It limits the distinct future last days of an asset. */
+    public static final int MAX_DAYS_AHEAD = 7_305;
+
+    /** The fee that each definition in a transaction requires. */
+    public static final Amount DEFINITION_FEE = Amount.ofCoins(1);
+
+    private final PublicKey sender;
+    private final AssetState asset;
+    private final AssetDefinition definition;
+    private final long timeMillis;
+    private final Day today;
+    private final StateOverlay state;
+
+    private OperationRules(PublicKey sender, AssetState asset, long timeMillis, StateOverlay state) {
+        this.sender = sender;
+        this.asset = asset;
+        this.definition = asset.definition();
+        this.timeMillis = timeMillis;
+        this.today = definition.dayAt(timeMillis);
+        this.state = state;
+    }
+
+    static Optional<Rejection> apply(
+            AssetOperation operation, PublicKey sender, BlockContext context, StateOverlay state) {
+        if (operation instanceof Define define) {
+            return define(define.definition(), sender, context, state);
+        }
+        // R-A6: the asset exists.
+        return state.entry(new AssetKey(operation.asset())) instanceof AssetState asset
+                ? new OperationRules(sender, asset, context.timeMillis(), state).apply(operation)
+                : reject(RejectionReason.UNKNOWN_ASSET, "no asset has the id " + operation.asset());
+    }
+
+    /** R-A5: the creator defines an asset, with a symbol that is free. */
+    private static Optional<Rejection> define(
+            AssetDefinition definition, PublicKey sender, BlockContext context, StateOverlay state) {
+        String symbol = definition.symbol();
+        if (!definition.creator().equals(sender)) {
+            return reject(RejectionReason.NOT_ISSUER, "the definition of " + symbol + " names another creator");
+        }
+        SymbolKey key = new SymbolKey(symbol);
+        if (isCoinSymbol(symbol, context.coinSymbol()) || !state.entry(key).isEmpty()) {
+            return reject(RejectionReason.SYMBOL_TAKEN, "the symbol " + symbol + " is taken; choose another one");
+        }
+        AssetState asset = AssetState.of(definition);
+        state.put(asset);
+        state.put(new SymbolState(key, asset.id()));
+        return Optional.empty();
+    }
+
+    /** Whether a symbol names the coin or its unit. Only ASCII letters change case, in every version of Unicode. */
+    public static boolean isCoinSymbol(String symbol, String coinSymbol) {
+        return symbol.equals("MON")
+                || (coinSymbol.chars().allMatch(c -> c < 0x80) && symbol.equalsIgnoreCase(coinSymbol));
+    }
+
+    private Optional<Rejection> apply(AssetOperation operation) {
+        return switch (operation) {
+            case Define _ -> throw new IllegalArgumentException("a definition has no asset yet");
+            case Issue it -> requireIssuer().or(() -> issue(it));
+            case Send it ->
+                require(AssetFlag.TRANSFERABLE)
+                        .or(() -> requireUnfrozen(sender, "sender"))
+                        .or(() -> move(it));
+            case Redeem it -> redeem(it);
+            case SetStanding it -> requireIssuer().or(() -> setStanding(it));
+            case Reclaim it ->
+                requireIssuer().or(() -> require(AssetFlag.CONTROLLABLE)).or(() -> move(it));
+            case HandOver it -> requireIssuer().or(() -> handOver(it));
+            case Clear it -> clear(it);
+            case Certify it -> certify(it);
+        };
+    }
+
+    /** R-A7: only the issuer issues, changes standings, reclaims and hands over. */
+    private Optional<Rejection> requireIssuer() {
+        return asset.issuer().equals(sender)
+                ? Optional.empty()
+                : reject(RejectionReason.NOT_ISSUER, "the sender is not the issuer of " + definition.symbol());
+    }
+
+    /** R-A8: the definition permits transfers, or freezing and reclaiming. */
+    private Optional<Rejection> require(AssetFlag flag) {
+        if (definition.is(flag)) {
+            return Optional.empty();
+        }
+        return flag == AssetFlag.TRANSFERABLE
+                ? reject(RejectionReason.NOT_TRANSFERABLE, definition.symbol() + " can be redeemed but not transferred")
+                : reject(
+                        RejectionReason.NOT_CONTROLLABLE,
+                        definition.symbol() + " is not controllable, so its issuer can neither freeze nor reclaim");
+    }
+
+    /** R-A9: a frozen account neither spends nor receives. No other asset has frozen accounts. */
+    private Optional<Rejection> requireUnfrozen(PublicKey account, String role) {
+        return definition.is(AssetFlag.CONTROLLABLE)
+                        && state.standing(account, asset.id()).frozen()
+                ? reject(
+                        RejectionReason.ACCOUNT_FROZEN,
+                        "the issuer of " + definition.symbol() + " has frozen the " + role + "'s account")
+                : Optional.empty();
+    }
+
+    /** R-A9: only members receive an asset for members. */
+    private Optional<Rejection> requireMember(PublicKey account) {
+        return definition.is(AssetFlag.MEMBERS_ONLY)
+                        && !state.standing(account, asset.id()).member()
+                ? reject(
+                        RejectionReason.NOT_MEMBER,
+                        definition.symbol() + " is for members only, and its issuer has not admitted the recipient")
+                : Optional.empty();
+    }
+
+    private Optional<Rejection> issue(Issue issue) {
+        // R-A11: the last day is near enough, and the totals have room.
+        if (!issue.lastDay().isNever() && issue.lastDay().number() - today.number() > MAX_DAYS_AHEAD) {
+            return reject(
+                    RejectionReason.LAST_DAY_TOO_FAR,
+                    "the last day " + issue.lastDay() + " is more than " + MAX_DAYS_AHEAD + " days after " + today);
+        }
+        if (issue.amount() > Long.MAX_VALUE - asset.issued()) {
+            return reject(
+                    RejectionReason.TOTAL_OVERFLOW,
+                    "all issues together would exceed " + definition.format(Long.MAX_VALUE));
+        }
+        Optional<Rejection> broken = requireRoom(issue.amount()).or(() -> move(issue));
+        if (broken.isEmpty()) {
+            AssetCalendar.add(asset, today, issue.lastDay(), issue.amount(), 0, state);
+        }
+        return broken;
+    }
+
+    private Optional<Rejection> requireRoom(long amount) {
+        // The calendar is read only if the cap depends on what has expired.
+        if (definition.cap() == 0 || asset.issued() - asset.redeemed() + amount <= definition.cap()) {
+            return Optional.empty();
+        }
+        long outstanding = AssetCalendar.at(timeMillis, asset, state).outstanding();
+        return outstanding + amount <= definition.cap()
+                ? Optional.empty()
+                : reject(
+                        RejectionReason.CAP_EXCEEDED,
+                        definition.format(outstanding) + " are outstanding, so " + definition.format(amount)
+                                + " more would exceed the cap of " + definition.format(definition.cap()));
+    }
+
+    private Optional<Rejection> redeem(Redeem redeem) {
+        Optional<Rejection> broken = requireUnfrozen(sender, "sender")
+                .or(() -> requireUnfrozen(redeem.shop(), "shop"))
+                .or(() -> move(redeem));
+        if (broken.isEmpty()) {
+            AssetCalendar.add(asset, today, redeem.lastDay(), 0, redeem.amount(), state);
+        }
+        return broken;
+    }
+
+    /** R-A10: the lot has not expired, and it covers a debit. */
+    private Optional<Rejection> move(Movement movement) {
+        if (movement.lastDay().isBefore(today)) {
+            return reject(
+                    RejectionReason.LAST_DAY_PASSED,
+                    "the last day " + movement.lastDay() + " has passed; the day of " + definition.symbol() + " is "
+                            + today);
+        }
+        for (LotChange change : LotChange.of(movement, sender)) {
+            Lot lot = state.lot(change.lot());
+            Optional<Rejection> broken = change.change() < 0 ? requireCovered(lot, movement) : receive(change.holder());
+            if (broken.isPresent()) {
+                return broken;
+            }
+            state.put(new Lot(change.lot(), Math.addExact(lot.amount(), change.change())));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Rejection> requireCovered(Lot lot, Movement movement) {
+        if (lot.amount() >= movement.amount()) {
+            return Optional.empty();
+        }
+        Day lastDay = movement.lastDay();
+        return reject(
+                RejectionReason.INSUFFICIENT_LOT,
+                "it needs " + definition.format(movement.amount()) + ", but the lot "
+                        + (lastDay.isNever() ? "without a last day" : "with the last day " + lastDay) + " has "
+                        + definition.format(lot.amount()));
+    }
+
+    private Optional<Rejection> receive(PublicKey recipient) {
+        makeKnown(recipient);
+        return requireUnfrozen(recipient, "recipient").or(() -> requireMember(recipient));
+    }
+
+    private void makeKnown(PublicKey account) {
+        state.put(new KnownAccount(new KnownAccountKey(account), true));
+    }
+
+    private Optional<Rejection> setStanding(SetStanding change) {
+        Standing now = state.standing(change.account(), asset.id());
+        if (change.kind() == OperationKind.ADMIT) {
+            state.put(new Standing(now.stateKey(), true, now.frozen()));
+            return Optional.empty();
+        }
+        state.put(new Standing(now.stateKey(), now.member(), change.kind() == OperationKind.FREEZE));
+        return require(AssetFlag.CONTROLLABLE);
+    }
+
+    private Optional<Rejection> handOver(HandOver handOver) {
+        state.put(asset.withIssuer(handOver.issuer()));
+        makeKnown(handOver.issuer());
+        return Optional.empty();
+    }
+
+    /** R-A12: the lot need not exist. A stranger could otherwise make the holder's transaction fail by clearing first. */
+    private Optional<Rejection> clear(Clear clear) {
+        state.put(new LotKey(clear.holder(), asset.id(), clear.lastDay()).absent());
+        return requireOver(clear.lastDay());
+    }
+
+    /** R-A12: certified totals are true. */
+    private Optional<Rejection> certify(Certify certify) {
+        return requireOver(certify.day()).or(() -> {
+            AssetTotals real = AssetCalendar.atEndOf(certify.day(), asset.id(), state);
+            return real.equals(certify.totals())
+                    ? Optional.empty()
+                    : reject(
+                            RejectionReason.WRONG_TOTALS,
+                            "at the end of " + certify.day() + ", " + definition.format(real.issued())
+                                    + " were issued, " + definition.toQuantity(real.redeemed()) + " redeemed, "
+                                    + definition.toQuantity(real.expired()) + " expired and "
+                                    + definition.toQuantity(real.outstanding()) + " outstanding");
+        });
+    }
+
+    private Optional<Rejection> requireOver(Day day) {
+        return day.isBefore(today)
+                ? Optional.empty()
+                : reject(
+                        RejectionReason.DAY_NOT_OVER,
+                        (day.isNever() ? "it names no day" : day + " is not over") + "; the day of "
+                                + definition.symbol() + " is " + today);
+    }
+
+    private static Optional<Rejection> reject(RejectionReason reason, String detail) {
+        return Optional.of(new Rejection(reason, detail));
+    }
+}

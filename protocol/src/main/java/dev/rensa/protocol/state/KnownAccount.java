@@ -1,0 +1,24 @@
+package dev.rensa.protocol.state;
+
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.PublicKey;
+
+/** Marks an account that has received an asset or become an issuer. It may send without ever having had coins. */
+public record KnownAccount(KnownAccountKey stateKey, boolean known) implements HashedEntry {
+
+    static KnownAccount read(ByteReader reader) {
+        return new KnownAccount(
+                new KnownAccountKey(reader.readFixed(PublicKey.LENGTH, PublicKey::of)), reader.readFlag());
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return !known;
+    }
+
+    @Override
+    public void writeContent(ByteWriter writer) {
+        writer.writeFlag(known);
+    }
+}
