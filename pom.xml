@@ -25,6 +25,8 @@
         <module>wallet-service</module>
         <module>explorer-service</module>
         <module>client</module>
+        <module>client-junit</module>
+        <module>cli</module>
     </modules>
 
     <properties>
@@ -110,6 +112,16 @@
             <dependency>
                 <groupId>dev.rensa</groupId>
                 <artifactId>rensa-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.rensa</groupId>
+                <artifactId>rensa-client-junit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.rensa</groupId>
+                <artifactId>rensa-cli</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

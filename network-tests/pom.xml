@@ -21,7 +21,7 @@
     <dependencies>
         <dependency>
             <groupId>dev.rensa</groupId>
-            <artifactId>rensa-client</artifactId>
+            <artifactId>rensa-cli</artifactId>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

@@ -2,7 +2,7 @@
 
 build_artifact() {
     case $1 in
-        client) printf '%s' "$root/client/target/lib/rensa-protocol.jar" ;;
+        cli) printf '%s' "$root/cli/target/lib/rensa-protocol.jar" ;;
         network-tests) printf '%s' "$root/network-tests/target/classes" ;;
         benchmarks) printf '%s' "$root/benchmarks/target/lib/jmh-core.jar" ;;
         *) printf '%s' "$root/$1/target/quarkus-app/quarkus-run.jar" ;;
@@ -19,7 +19,7 @@ build_native_artifact() {
 build_sources() {
     local module=$1
     shift
-    find "$root/pom.xml" "$root"/{protocol,service-base,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
+    find "$root/pom.xml" "$root"/{protocol,service-base,client,"$module"}/{pom.xml,src/main} "$root/service-base/src/pages" \
         "$@" -print | head -n 1
 }
 
@@ -28,7 +28,7 @@ build_sources() {
 # With the argument benchmarks that module counts too, and network-tests, which it uses.
 build_is_stale() {
     local module artifact stamp=$home/built${1:+-$1}
-    for module in node-service wallet-service explorer-service client ${1:+network-tests "$1"}; do
+    for module in node-service wallet-service explorer-service cli ${1:+network-tests "$1"}; do
         artifact=$(build_artifact "$module")
         [ -e "$artifact" ] || return 0
         [ -e "$stamp" ] || stamp=$artifact
@@ -95,7 +95,7 @@ build_bench() {
     mkdir -p "$home/bench"
     local node=$root/node-service/target/quarkus-app commit
     local classes="$root/benchmarks/target/classes:$root/benchmarks/target/lib/*:$root/network-tests/target/classes"
-    classes=$classes:$root/client/target/classes
+    classes=$classes:$root/cli/target/classes:$root/client/target/classes
     commit=$(git -C "$root" rev-parse --short HEAD 2>/dev/null) || commit=unknown
     set -- -Dbench.commit="$commit" -cp "$classes:$node/app/*:$node/lib/main/*:$node/lib/boot/*" "$@"
     bench_java "$@"

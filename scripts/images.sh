@@ -51,7 +51,7 @@ images_build() {
         aot)
             # The recording needs a whole network and its load, so all three images are built.
             services=(node wallet explorer)
-            images_build_jvm node-service wallet-service explorer-service client
+            images_build_jvm node-service wallet-service explorer-service cli
             image_cache_add "${services[@]}"
             ;;
         native)

@@ -20,7 +20,7 @@ network_up() {
         network_check_ports
         [ "$build" = no ] || build_if_needed
     fi
-    for name in client node-service wallet-service explorer-service; do
+    for name in cli node-service wallet-service explorer-service; do
         [ -e "$(build_artifact "$name")" ] || fail "$name is not built. Leave --no-build out, or run ./mvnw package -DskipTests."
     done
 
@@ -101,7 +101,7 @@ network_has_faucet() {
 # What speaks JSON is Java; the shell only hands over where the network is.
 network_java() {
     "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED \
-        -cp "$root/client/target/classes:$root/client/target/lib/*" "$@"
+        -cp "$root/cli/target/classes:$root/cli/target/lib/*" "$@"
 }
 
 network_demo() {
@@ -112,7 +112,7 @@ network_demo() {
     process_check_ours $running
     jdk_use
     export RENSA_HOME=$home
-    network_java dev.rensa.client.demo.Demo "$root/rensa" "$settings_file"
+    network_java dev.rensa.cli.demo.Demo "$root/rensa" "$settings_file"
 }
 
 network_status() {
@@ -134,7 +134,7 @@ network_status() {
     if [ -n "$(process_running)" ]; then
         jdk_use
         say
-        network_java dev.rensa.client.status.Status "$settings_file"
+        network_java dev.rensa.cli.status.Status "$settings_file"
     fi
 }
 

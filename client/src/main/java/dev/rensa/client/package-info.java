@@ -1,7 +1,4 @@
-/// What uses a Rensa network from outside, over HTTP.
-///
-/// **The package `rest` is a library, and knows nothing of the others.** Each command of `./rensa` has a package that
-/// builds on it. No package depends on a service or on Quarkus, so a command starts quickly.
+/** The Java library for the API of a Rensa wallet. */
 @NullMarked
 package dev.rensa.client;
 

@@ -5,7 +5,7 @@ import dev.rensa.bench.database.BenchPostgres;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.store.BenchNetworks;
-import dev.rensa.client.rest.ExplorerClient;
+import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalExplorer;

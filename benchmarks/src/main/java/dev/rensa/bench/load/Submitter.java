@@ -1,7 +1,7 @@
 package dev.rensa.bench.load;
 
-import dev.rensa.client.rest.NodeClient;
-import dev.rensa.client.rest.RefusedException;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.rensa.bench.start;
 
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
-import dev.rensa.client.training.TrainingLoad;
+import dev.rensa.cli.training.TrainingLoad;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalNode;

@@ -3,7 +3,7 @@ package dev.rensa.bench.submission;
 import dev.rensa.bench.load.SignedLoad;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
-import dev.rensa.client.rest.NodeClient;
+import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.TestGenesis;

@@ -1,6 +1,6 @@
 package dev.rensa.network.cluster;
 
-import dev.rensa.client.rest.ExplorerClient;
+import dev.rensa.cli.rest.ExplorerClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

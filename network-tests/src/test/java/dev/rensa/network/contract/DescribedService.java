@@ -2,7 +2,7 @@ package dev.rensa.network.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.client.rest.JsonClient;
+import dev.rensa.cli.rest.JsonClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.rensa.network.contract;
 
-import dev.rensa.client.rest.NodeClient;
-import dev.rensa.client.rest.WalletClient;
-import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.cli.rest.WalletClient.WalletAccount;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.protocol.api.TransactionView;

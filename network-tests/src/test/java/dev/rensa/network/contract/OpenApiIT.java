@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.rensa.client.rest.NodeClient;
-import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.WalletClient.WalletAccount;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;

@@ -1,7 +1,7 @@
 package dev.rensa.network.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.client.rest.NodeClient;
+import dev.rensa.cli.rest.NodeClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.client.local.RensaScript;
-import dev.rensa.client.rest.NodeClient;
-import dev.rensa.client.rest.UnansweredException;
+import dev.rensa.cli.local.RensaScript;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.protocol.api.StatusView;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.rensa.network.fault;
 
-import dev.rensa.client.rest.RefusedException;
-import dev.rensa.client.rest.UnansweredException;
-import dev.rensa.client.rest.WalletClient;
+import dev.rensa.cli.rest.RefusedException;
+import dev.rensa.cli.rest.UnansweredException;
+import dev.rensa.cli.rest.WalletClient;
 import dev.rensa.network.cluster.Await;
 import java.time.Duration;
 import java.util.Collection;

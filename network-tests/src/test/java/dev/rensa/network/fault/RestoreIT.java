@@ -2,7 +2,7 @@ package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.client.rest.RefusedException;
+import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalExplorer;

@@ -2,8 +2,8 @@ package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.client.rest.WalletClient.TransferView;
-import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.cli.rest.WalletClient.TransferView;
+import dev.rensa.cli.rest.WalletClient.WalletAccount;
 import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;

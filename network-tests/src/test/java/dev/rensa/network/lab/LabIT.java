@@ -3,7 +3,7 @@ package dev.rensa.network.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rensa.client.rest.ExplorerClient;
+import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;

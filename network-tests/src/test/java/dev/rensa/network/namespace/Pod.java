@@ -1,6 +1,6 @@
 package dev.rensa.network.namespace;
 
-import dev.rensa.client.rest.NodeClient;
+import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.ServiceProcess;
 import java.net.URI;
 import java.nio.file.Path;

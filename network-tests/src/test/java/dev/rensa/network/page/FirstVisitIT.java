@@ -7,7 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
-import dev.rensa.client.rest.NodeClient;
+import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;

@@ -5,8 +5,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dev.rensa.client.rest.NodeClient;
-import dev.rensa.client.rest.WalletClient.WalletAccount;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.WalletClient.WalletAccount;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;

@@ -2,7 +2,7 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.client.local.RensaScript;
+import dev.rensa.cli.local.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,13 +79,13 @@ class LeftOverBuildTest {
         Path template = put(sources, "templates/gone.html");
         put(checkout, "pom.xml");
         put(checkout, "service-base/src/pages/theme.css");
-        for (String module :
-                List.of("protocol", "service-base", "node-service", "wallet-service", "explorer-service", "client")) {
+        for (String module : List.of(
+                "protocol", "service-base", "node-service", "wallet-service", "explorer-service", "client", "cli")) {
             put(checkout, module + "/pom.xml");
             put(checkout, module + "/src/main/java/A.java");
             put(checkout, module + "/target/quarkus-app/quarkus-run.jar");
         }
-        put(checkout, "client/target/lib/rensa-protocol.jar");
+        put(checkout, "cli/target/lib/rensa-protocol.jar");
         Instant builtAt = Instant.now().minus(Duration.ofHours(1));
         setDates(checkout, builtAt);
         Files.setLastModifiedTime(put(checkout, "home/built"), FileTime.from(builtAt.plusSeconds(60)));

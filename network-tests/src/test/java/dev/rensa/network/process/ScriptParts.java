@@ -1,6 +1,6 @@
 package dev.rensa.network.process;
 
-import dev.rensa.client.local.RensaScript;
+import dev.rensa.cli.local.RensaScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.rensa.network.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.client.local.RensaScript;
-import dev.rensa.client.rest.NodeClient;
+import dev.rensa.cli.local.RensaScript;
+import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.network.cluster.Await;
 import java.net.URI;
 import java.nio.file.Path;

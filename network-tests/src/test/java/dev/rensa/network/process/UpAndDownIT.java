@@ -3,7 +3,7 @@ package dev.rensa.network.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rensa.client.local.RensaScript;
+import dev.rensa.cli.local.RensaScript;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,0 +1,156 @@
+package dev.rensa.cli.demo;
+
+import static dev.rensa.cli.demo.StoryPrinter.await;
+import static dev.rensa.cli.demo.StoryPrinter.check;
+import static dev.rensa.cli.demo.StoryPrinter.inSeconds;
+
+import dev.rensa.cli.local.RensaScript;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.UnansweredException;
+import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.cli.rest.WalletClient.TransferView;
+import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.protocol.api.BlockView;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.money.Amount;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The network that a story plays on, and what every story does with it. */
+record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter printer) {
+
+    /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
+    static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
+
+    /** Nodes look for each other every 20 s, so all are connected by then. */
+    private static final Duration DISCOVERY_LIMIT = Duration.ofSeconds(45);
+
+    /** The wallet looks after its transfers every few seconds. */
+    static final Duration WALLET_LIMIT = Duration.ofSeconds(30);
+
+    /** A node that returns finds its peers at its first look or at its second. */
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(45);
+
+    private static final Amount COIN = Amount.ofCoins(1);
+
+    DemoStage {
+        check(nodes.size() >= 2, "The demo needs at least two nodes. Start them with ./rensa up --nodes 3");
+        nodes = List.copyOf(nodes);
+    }
+
+    NodeClient first() {
+        return nodes.getFirst();
+    }
+
+    NodeClient victim() {
+        return nodes.getLast();
+    }
+
+    List<NodeClient> survivors() {
+        return nodes.subList(0, nodes.size() - 1);
+    }
+
+    /** Waits until every node has found the others, and checks that all are of one network. */
+    void meet() {
+        await(
+                DISCOVERY_LIMIT,
+                () -> nodes.stream().allMatch(node -> node.status().peers() >= nodes.size() - 1),
+                () -> "Not every node found the others: " + describe(nodes, status -> status.peers() + " peers"));
+        String network = first().status().networkHash();
+        for (NodeClient node : nodes) {
+            StatusView status = node.status();
+            check(
+                    status.networkHash().equals(network),
+                    "%s belongs to another network, %s",
+                    node,
+                    status.networkHash());
+            printer.say("%s  %s  %d peers, height %d", node, node.base(), status.peers(), status.height());
+        }
+    }
+
+    void killVictim() {
+        rensa("kill", victim().name());
+        try {
+            victim().status();
+        } catch (UnansweredException e) {
+            printer.say("%s (SIGKILL) no longer answers.", victim());
+            return;
+        }
+        throw new StoryBrokenException(victim() + " still answers");
+    }
+
+    /** Starts the killed node, and waits until it has what the first one has now. */
+    void bringVictimBack(WalletAccount account, Amount balance) {
+        rensa("start", victim().name());
+        String tip = first().status().tip();
+        Duration taken = await(
+                RECOVERY_LIMIT,
+                () -> victim().block(tip).map(BlockView::canonical).orElse(false),
+                () -> "%s has not caught up; its tip is %s, that of %s %s"
+                        .formatted(victim(), victim().status().tip(), first(), tip));
+        checkBalance(victim(), account, balance);
+        printer.say(
+                "%s had the block that it missed %s after its start, and says: B has %s",
+                victim(), inSeconds(taken), coins(balance));
+    }
+
+    /** Pays, and waits until the transaction is on its way. Returns its id. */
+    String pay(WalletAccount from, WalletAccount to, Amount amount, Amount fee) {
+        String transfer = wallet.transfer(
+                from, to.address(), amount.mon(), fee.mon(), UUID.randomUUID().toString());
+        await(
+                WALLET_LIMIT,
+                () -> isSubmitted(transfer),
+                () -> "The wallet has not submitted the transfer; it is "
+                        + wallet.transfer(transfer).state());
+        return wallet.transfer(transfer).transactionId();
+    }
+
+    private boolean isSubmitted(String transfer) {
+        TransferView now = wallet.transfer(transfer);
+        check(!now.hasFailed(), "The wallet ended the transfer: it is %s, %s", now.state(), now.reason());
+        return now.isSubmitted();
+    }
+
+    void agree(List<NodeClient> among) {
+        await(
+                GOSSIP_LIMIT,
+                () -> among.stream().map(node -> node.status().tip()).distinct().count() == 1,
+                () -> "The nodes do not agree: " + describe(among, StatusView::tip));
+    }
+
+    private void rensa(String... command) {
+        RensaScript.Outcome outcome = rensa.run(command);
+        check(
+                outcome.succeeded(),
+                "./rensa %s failed: %s",
+                String.join(" ", command),
+                outcome.output().strip());
+    }
+
+    void checkBalance(NodeClient node, WalletAccount account, Amount expected) {
+        Amount balance = balance(node, account);
+        check(balance.equals(expected), "%s says that B has %s, not %s", node, coins(balance), coins(expected));
+    }
+
+    static Amount balance(NodeClient node, WalletAccount account) {
+        return Amount.ofMon(node.account(account.address()).balance());
+    }
+
+    static String describe(List<NodeClient> nodes, Function<StatusView, String> what) {
+        return nodes.stream()
+                .map(node -> node + " " + what.apply(node.status()))
+                .collect(Collectors.joining(", "));
+    }
+
+    static String names(List<NodeClient> nodes) {
+        return nodes.stream().map(NodeClient::name).collect(Collectors.joining(", "));
+    }
+
+    static String coins(Amount amount) {
+        return amount.toCoins() + (amount.equals(COIN) ? " coin" : " coins");
+    }
+}

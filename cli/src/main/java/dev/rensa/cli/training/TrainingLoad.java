@@ -1,0 +1,142 @@
+package dev.rensa.cli.training;
+
+import dev.rensa.cli.rest.ExplorerClient;
+import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.TransactionRequest;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.TransferBody;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Uses the busy paths of a development network, so that AOT caches contain their classes and method profiles (JEP 515).
+ * Both nodes receive transfers and mine, so that each also relays and validates the other's.
+ */
+public final class TrainingLoad {
+
+    /** The JVM compiles a method fully after about 15,000 calls, and records a profile only for such methods. */
+    private static final int ROUNDS = 8;
+
+    private static final int SENDERS = 16;
+    private static final int SINGLES_PER_SENDER = 150;
+    private static final int PAYMENTS_PER_SENDER = 60;
+    private static final int BATCH = 50;
+    private static final Duration BOUND = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Genesis GENESIS = DevelopmentGenesis.get();
+
+    private final List<NodeClient> nodes;
+    private final WalletClient wallet;
+    private final ExplorerClient explorer;
+    private final List<Sender> senders =
+            IntStream.range(0, SENDERS).mapToObj(Sender::new).toList();
+    private final Sender recipient = new Sender(SENDERS);
+
+    /** The nodes must be connected, and mine only on request. */
+    public TrainingLoad(List<NodeClient> nodes, WalletClient wallet, ExplorerClient explorer) {
+        this.nodes = List.copyOf(nodes);
+        this.wallet = wallet;
+        this.explorer = explorer;
+    }
+
+    /** Takes the URLs of the node that records, its peer, the wallet and the explorer. */
+    public static void main(String[] arguments) {
+        List<URI> urls = Stream.of(arguments).map(URI::create).toList();
+        new TrainingLoad(
+                        List.of(new NodeClient("node", urls.get(0)), new NodeClient("peer", urls.get(1))),
+                        new WalletClient(urls.get(2)),
+                        new ExplorerClient(urls.get(3)))
+                .run();
+    }
+
+    /** Sends the load, and fails unless every transfer arrives. */
+    public void run() {
+        WalletClient.WalletAccount payer = wallet.create("training");
+        long coin = Amount.ofCoins(1).mon();
+        senders.forEach(sender -> wallet.drip(sender.address(), coin));
+        wallet.drip(payer.address(), coin);
+        // The faucet pays in the order of its requests, so the senders have their coins by then.
+        mineUntil(0, payer.address(), coin);
+        for (int round = 1; round <= ROUNDS; round++) {
+            try (ExecutorService threads = Executors.newFixedThreadPool(SENDERS)) {
+                senders.stream()
+                        .map(sender -> CompletableFuture.runAsync(() -> send(sender, payer), threads))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+            }
+            long paid = (long) round * SENDERS * (SINGLES_PER_SENDER + PAYMENTS_PER_SENDER + 2 * BATCH);
+            mineUntil(round % 2, recipient.address(), paid);
+            List.of("/", "/blocks", "/mempool", "/tree", "/address/" + payer.address())
+                    .forEach(explorer::page);
+            List.of("/api/blocks", "/api/nodes", "/api/tree").forEach(explorer::get);
+        }
+    }
+
+    private void send(Sender sender, WalletClient.WalletAccount payer) {
+        for (int i = 0; i < SINGLES_PER_SENDER; i++) {
+            nodes.getFirst().submit(TransactionRequest.of(sender.pay(recipient), GENESIS.addressPrefix()));
+        }
+        nodes.forEach(node -> node.submit(
+                Stream.generate(() -> sender.pay(recipient)).limit(BATCH).toList()));
+        for (int i = 0; i < PAYMENTS_PER_SENDER; i++) {
+            wallet.transfer(payer, recipient.address(), 1, 1, UUID.randomUUID().toString());
+        }
+    }
+
+    private void mineUntil(int miner, String address, long balance) {
+        long deadline = System.nanoTime() + BOUND.toNanos();
+        nodes.get(miner).mine(1);
+        while (!nodes.stream().allMatch(node -> node.account(address).balance() == balance)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("Not every node shows a balance of %d after %d s: %s"
+                        .formatted(
+                                balance,
+                                BOUND.toSeconds(),
+                                nodes.stream().map(NodeClient::status).toList()));
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+            nodes.get(miner).mine(1);
+        }
+    }
+
+    /** An account that counts its own nonces. One thread uses it at a time. */
+    private static final class Sender {
+
+        private final PrivateKey key;
+        private long nextNonce;
+
+        Sender(int number) {
+            this.key = PrivateKey.of(Sha256.hash(("training account " + number).getBytes(StandardCharsets.UTF_8)));
+        }
+
+        String address() {
+            return new Address(GENESIS.addressPrefix(), key.publicKey()).toString();
+        }
+
+        Transaction pay(Sender recipient) {
+            BlockHash network = GENESIS.networkHash();
+            Amount least = Amount.ofMon(1);
+            return TransferBody.of(
+                            Genesis.networkId(network), key.publicKey(), nextNonce++, recipient.key.publicKey(), least)
+                    .withFee(least)
+                    .sign(key, network, new byte[32]);
+        }
+    }
+}

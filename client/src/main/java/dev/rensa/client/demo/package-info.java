@@ -1,5 +1,0 @@
-/** The story that {@code ./rensa demo} plays, each step of it checked. */
-@NullMarked
-package dev.rensa.client.demo;
-
-import org.jspecify.annotations.NullMarked;

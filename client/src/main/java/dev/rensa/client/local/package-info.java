@@ -1,5 +1,0 @@
-/** The services as processes of this machine, started and stopped by {@code ./rensa}. */
-@NullMarked
-package dev.rensa.client.local;
-
-import org.jspecify.annotations.NullMarked;
