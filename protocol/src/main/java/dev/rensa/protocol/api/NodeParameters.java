@@ -33,6 +33,21 @@ public final class NodeParameters {
     public @interface AccountAddress {}
 
     @Retention(RetentionPolicy.RUNTIME)
+    @Schema(
+            description = "An asset's symbol or id",
+            pattern = "^([A-Z][A-Z0-9]{0,11}|[0-9a-fA-F]{64})$",
+            examples = "POINT")
+    public @interface AssetName {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "First day of the period, in the asset's offset", format = "date", examples = "2027-03-01")
+    public @interface FromDay {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = "Last day of the period, in the asset's offset", format = "date", examples = "2027-03-31")
+    public @interface ToDay {}
+
+    @Retention(RetentionPolicy.RUNTIME)
     @Schema(description = "Vote even if the change could stop the network", examples = "false")
     public @interface Force {}
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeCalls {
 
+    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final Logger LOG = Logger.getLogger(NodeCalls.class);
 
@@ -84,6 +85,24 @@ public final class NodeCalls {
         return find(call)
                 .orElseThrow(() -> new NodeUnavailableException(
                         "the service at " + url + " lacks a path of the node API: is it a node of this version?"));
+    }
+
+    /**
+     * Asks a question whose parameters come from a user.
+     *
+     * @throws NodeRefusalException if the parameters are invalid or name an unknown asset. Any other refusal is a
+     *     failure of this node, and another one may answer
+     */
+    public <T> T query(Supplier<@Nullable T> call) throws NodeRefusalException {
+        try {
+            return command(call);
+        } catch (NodeRefusalException e) {
+            Problem problem = e.problem();
+            if (problem.status() == BAD_REQUEST || problem.code().equals(RejectionReason.UNKNOWN_ASSET.code())) {
+                throw e;
+            }
+            throw new NodeUnavailableException("the node at " + url + " cannot answer: " + problem.detail(), e);
+        }
     }
 
     /**

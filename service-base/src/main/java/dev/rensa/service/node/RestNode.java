@@ -3,17 +3,27 @@ package dev.rensa.service.node;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.HeadersPage.HeaderView;
+import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.StatementView;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a node through the REST contract that the node itself implements. A service adds the calls that only it needs.
  */
-public class RestNode implements RemoteNode {
+public class RestNode implements RemoteNode, RemoteAssets {
 
     protected final NodeCalls calls;
     protected final NodeApi api;
@@ -46,6 +56,53 @@ public class RestNode implements RemoteNode {
     @Override
     public Optional<BlockHash> hashAt(long height) {
         return header(height, header -> BlockHash.fromHex(header.hash()));
+    }
+
+    @Override
+    public AssetsPage assets(@Nullable String after, int limit) throws NodeRefusalException {
+        return calls.query(() -> api.assets(after, limit));
+    }
+
+    @Override
+    public Optional<AssetView> asset(String asset) {
+        try {
+            String name = requireName(asset);
+            return Optional.of(calls.query(() -> api.asset(name)));
+        } catch (NodeRefusalException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public AssetDaysView assetDays(String asset, @Nullable String from, @Nullable String to)
+            throws NodeRefusalException {
+        String name = requireName(asset);
+        return calls.query(() -> api.assetDays(name, from, to));
+    }
+
+    @Override
+    public StatementView assetStatement(String asset, @Nullable String from, @Nullable String to)
+            throws NodeRefusalException {
+        String name = requireName(asset);
+        return calls.query(() -> api.assetStatement(name, from, to));
+    }
+
+    @Override
+    public LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException {
+        return calls.query(() -> api.lots(address, asset, after, limit));
+    }
+
+    /** The name becomes part of a path, where a text such as {@code ..} would reach another route. */
+    private static String requireName(String asset) throws NodeRefusalException {
+        if (!AssetDefinition.isSymbol(asset) && !asset.matches(TextFormats.HASH)) {
+            throw new NodeRefusalException(
+                    Problem.of(
+                            404,
+                            RejectionReason.UNKNOWN_ASSET.code(),
+                            "no asset has this name: give a symbol in capitals, such as POINT, or an id of 64 hexadecimal digits"));
+        }
+        return asset;
     }
 
     /**

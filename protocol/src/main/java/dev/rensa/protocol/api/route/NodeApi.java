@@ -19,7 +19,15 @@ import jakarta.ws.rs.core.MediaType;
 @Path("/")
 @Produces(MediaType.APPLICATION_JSON)
 public interface NodeApi
-        extends ChainApi, TransactionApi, AccountApi, SubmissionApi, MempoolApi, StatusApi, MiningApi, LabApi {
+        extends ChainApi,
+                TransactionApi,
+                AccountApi,
+                AssetApi,
+                SubmissionApi,
+                MempoolApi,
+                StatusApi,
+                MiningApi,
+                LabApi {
 
     /** Packed transactions: each in its canonical bytes, one after another. */
     String PACKED = MediaType.APPLICATION_OCTET_STREAM;

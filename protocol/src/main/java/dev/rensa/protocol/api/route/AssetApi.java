@@ -1,0 +1,91 @@
+package dev.rensa.protocol.api.route;
+
+import dev.rensa.protocol.api.NodeParameters.AccountAddress;
+import dev.rensa.protocol.api.NodeParameters.AssetName;
+import dev.rensa.protocol.api.NodeParameters.FromDay;
+import dev.rensa.protocol.api.NodeParameters.PageSize;
+import dev.rensa.protocol.api.NodeParameters.ToDay;
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assets and lots at a node's head. Each answer is read from one state. A network without assets has empty lists, and
+ * answers {@code unknown-asset} for every asset.
+ */
+@Path("/")
+@Produces(MediaType.APPLICATION_JSON)
+public interface AssetApi {
+
+    /** The largest page of assets. */
+    int MAX_ASSETS = 100;
+
+    /** The largest page of an account's lots and standings together. */
+    int MAX_LOTS = 1_000;
+
+    @GET
+    @Path("assets")
+    @Operation(summary = "A page of the assets with their totals, by symbol")
+    AssetsPage assets(
+            @QueryParam("after")
+                    @Schema(description = "`next` of the page before", pattern = AssetDefinition.SYMBOL_PATTERN)
+                    @Nullable
+                    String after,
+            @QueryParam("limit") @DefaultValue("20") @Min(1) @Max(MAX_ASSETS) @PageSize int limit);
+
+    @GET
+    @Path("assets/{asset}")
+    @Operation(summary = "An asset with its issuer and its totals now")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    AssetView asset(@PathParam("asset") @AssetName String asset);
+
+    @GET
+    @Path("assets/{asset}/days")
+    @Operation(summary = "What is issued, redeemed and due on each day; by default all days, also future ones")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    AssetDaysView assetDays(
+            @PathParam("asset") @AssetName String asset,
+            @QueryParam("from") @FromDay @Nullable String from,
+            @QueryParam("to") @ToDay @Nullable String to);
+
+    /** Without {@code to} the period ends today. Without {@code from} it begins on the first of its last month. */
+    @GET
+    @Path("assets/{asset}/statement")
+    @Operation(summary = "The statement of a period with the redemptions per shop; by default of this month")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    StatementView assetStatement(
+            @PathParam("asset") @AssetName String asset,
+            @QueryParam("from") @FromDay @Nullable String from,
+            @QueryParam("to") @ToDay @Nullable String to);
+
+    /** The standing for an asset comes on the page of its first lot, or on an earlier one. */
+    @GET
+    @Path("accounts/{address}/lots")
+    @Operation(summary = "A page of an account's lots and standings, of one asset or of all")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    LotsView lots(
+            @PathParam("address") @AccountAddress String address,
+            @QueryParam("asset") @AssetName @Nullable String asset,
+            @QueryParam("after") @Schema(description = "`next` of the page before") @Nullable String after,
+            @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_LOTS) @PageSize int limit);
+}

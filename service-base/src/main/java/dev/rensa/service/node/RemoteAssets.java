@@ -1,0 +1,35 @@
+package dev.rensa.service.node;
+
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.StatementView;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The assets of one node. An asset is named by its id or its symbol, a day like {@code 2027-03-31}. Each call blocks
+ * for a bounded time, and throws {@link NodeUnavailableException} if there is no valid response. Thread-safe.
+ *
+ * <p>A {@link NodeRefusalException} is the caller's mistake, such as an unknown asset or a day that does not exist. A
+ * service can pass its problem on.
+ */
+public interface RemoteAssets {
+
+    /** A page of the assets by symbol. It is empty on a network without assets. */
+    AssetsPage assets(@Nullable String after, int limit) throws NodeRefusalException;
+
+    /** An asset; empty if the node knows none of this name. */
+    Optional<AssetView> asset(String asset);
+
+    /** The figures day by day. A missing bound leaves the period open. */
+    AssetDaysView assetDays(String asset, @Nullable String from, @Nullable String to) throws NodeRefusalException;
+
+    /** The statement of a period; by default of this month until today. */
+    StatementView assetStatement(String asset, @Nullable String from, @Nullable String to) throws NodeRefusalException;
+
+    /** A page of an account's lots and standings, of one asset or of all. */
+    LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit)
+            throws NodeRefusalException;
+}
