@@ -14,6 +14,7 @@ class HouseRulesTest extends PackageRules {
                         Map.entry("request", Set.of("http", "description")),
                         Map.entry("http", Set.of("limit")),
                         Map.entry("origin", Set.of("http")),
+                        Map.entry("books", Set.of("http")),
                         Map.entry("description", Set.of()),
                         Map.entry("database", Set.of()),
                         Map.entry("node", Set.of()),
