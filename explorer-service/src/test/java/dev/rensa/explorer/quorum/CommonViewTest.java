@@ -72,6 +72,7 @@ class CommonViewTest {
                 100,
                 problem,
                 List.of(new ValidatorView(VALIDATOR, false, true, 1, 0, 1, null)),
-                List.of(evidence));
+                List.of(evidence),
+                null);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.node.api;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.mempool.Mempool;
@@ -14,6 +15,7 @@ import dev.rensa.protocol.api.StatusView.ClockView;
 import dev.rensa.protocol.api.StatusView.SnapshotView;
 import dev.rensa.protocol.api.StatusView.SyncView;
 import dev.rensa.protocol.api.route.StatusApi;
+import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
@@ -34,6 +36,7 @@ public class StatusResource implements StatusApi {
     private final NodeFacts facts;
     private final ValidatorControl validators;
     private final InstantSource clock;
+    private final LedgerClock ledgerClock;
 
     StatusResource(
             ChainView chain,
@@ -43,7 +46,8 @@ public class StatusResource implements StatusApi {
             LabControl lab,
             NodeFacts facts,
             ValidatorControl validators,
-            InstantSource clock) {
+            InstantSource clock,
+            LedgerClock ledgerClock) {
         this.chain = chain;
         this.mempool = mempool;
         this.network = network;
@@ -52,6 +56,7 @@ public class StatusResource implements StatusApi {
         this.facts = facts;
         this.validators = validators;
         this.clock = clock;
+        this.ledgerClock = ledgerClock;
     }
 
     @Override
@@ -95,9 +100,12 @@ public class StatusResource implements StatusApi {
                 validators.isPresent() ? StatusView.QUORUM : StatusView.WORK,
                 validators.isPresent() ? head.height() : null,
                 role(),
-                new StatusView.LedgerView(
-                        head.header().version(),
-                        Math.max(clock.millis(), head.header().timestampMillis() + 1)));
+                ledger());
+    }
+
+    private StatusView.LedgerView ledger() {
+        BlockContext next = ledgerClock.nextBlock();
+        return new StatusView.LedgerView(next.rules(), next.timeMillis());
     }
 
     private @Nullable String role() {

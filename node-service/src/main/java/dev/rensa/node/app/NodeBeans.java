@@ -14,6 +14,7 @@ import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.app.settings.SettingsCheck;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.service.http.event.EventLimits;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -74,6 +75,12 @@ class NodeBeans {
     @Singleton
     Mempool mempool() {
         return node.logic.mempool;
+    }
+
+    @Produces
+    @Singleton
+    LedgerClock ledgerClock() {
+        return node.logic.ledgerClock;
     }
 
     @Produces

@@ -7,6 +7,7 @@ import dev.rensa.node.app.settings.SyncMode;
 import dev.rensa.node.app.thread.BackgroundThread;
 import dev.rensa.node.app.thread.ParallelSignatureChecks;
 import dev.rensa.node.app.thread.WriterThread;
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.core.NodeCore;
 import dev.rensa.node.discovery.AddressBook;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** The parts that the writer thread runs, with the threads that check signatures and serve peers for them. */
 final class NodeLogic implements AutoCloseable {
 
+    final AdjustedClock ledgerClock;
     final Mempool mempool;
     final NodeCore core;
 
@@ -43,6 +45,7 @@ final class NodeLogic implements AutoCloseable {
             NodeEvents events,
             InstantSource clock) {
         Chain chain = store.chain;
+        this.ledgerClock = new AdjustedClock(chain, clock);
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         this.serving = new BackgroundThread("rensa-serving", writer);
         this.servingStates = new BackgroundThread("rensa-serving-states", writer);
@@ -68,7 +71,7 @@ final class NodeLogic implements AutoCloseable {
                 core,
                 block -> core.mined(block, _ -> {}),
                 self,
-                new QuorumNode.Time(clock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
+                new QuorumNode.Time(ledgerClock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
                 new SecureRandom(),
                 events.validatorReporter()));
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);

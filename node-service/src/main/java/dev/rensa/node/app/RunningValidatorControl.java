@@ -117,7 +117,8 @@ final class RunningValidatorControl implements ValidatorControl {
                 validators.keys().stream()
                         .map(key -> view(key, state, newest.of(key), connected.contains(key)))
                         .toList(),
-                quorum.evidence().stream().map(RunningValidatorControl::view).toList());
+                quorum.evidence().stream().map(RunningValidatorControl::view).toList(),
+                null);
     }
 
     private ValidatorView view(

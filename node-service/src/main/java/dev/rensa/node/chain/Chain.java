@@ -279,12 +279,18 @@ public final class Chain implements ChainView {
      * @throws IllegalStateException if {@link #isTemplateReady} is false
      */
     public HeaderTemplate template(long nowMillis) {
+        return template(head().header().version(), nowMillis);
+    }
+
+    /** The same under given rules. They differ from the head's only in the block that switches. */
+    public HeaderTemplate template(int rules, long nowMillis) {
         HeaderRecord parent = headers.require(ledger.head().hash());
         return new HeaderTemplate(
+                rules,
                 parent.height() + 1,
                 parent.hash(),
                 headerRules.requiredTarget(parent),
-                Math.max(nowMillis, HeaderRules.earliestMillis(parent, headers::require)),
+                Math.max(nowMillis, HeaderRules.earliestMillis(rules, parent, headers::require)),
                 ledger.nextStateRoot()
                         .orElseThrow(
                                 () -> new IllegalStateException("the next block's state root is not computed yet")));
@@ -295,7 +301,8 @@ public final class Chain implements ChainView {
      */
     public long blockedMillis(long nowMillis) {
         HeaderRecord parent = headers.require(ledger.head().hash());
-        return Math.max(0, HeaderRules.earliestMillis(parent, headers::require) - MAX_FUTURE_MILLIS - nowMillis);
+        long earliest = HeaderRules.earliestMillis(parent.header().version(), parent, headers::require);
+        return Math.max(0, earliest - MAX_FUTURE_MILLIS - nowMillis);
     }
 
     @Override

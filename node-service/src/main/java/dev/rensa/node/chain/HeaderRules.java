@@ -2,6 +2,7 @@ package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.verdict.Rejection;
@@ -11,7 +12,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** R-H2 to R-H9 of docs/protocol.md: the rules for a header given its parent. The decoder checks R-H1. */
+/** R-H2 to R-H9 and R-V1 to R-V3 of docs/protocol.md: the rules for a header given its parent. */
 final class HeaderRules {
     /** Blocks whose median time a new block must exceed, Bitcoin's number. */
     static final int MEDIAN_BLOCKS = 11;
@@ -58,7 +59,24 @@ final class HeaderRules {
         if (header.miner().isZero()) {
             return rejected(RejectionReason.INVALID_MINER, "the miner is the zero key");
         }
-        return checkStateRootForm(header).or(() -> checkTime(header, parent, nowMillis, ancestors));
+        return checkVersion(header.version(), parent.header().version())
+                .or(() -> checkStateRootForm(header))
+                .or(() -> checkTime(header, parent, nowMillis, ancestors));
+    }
+
+    private Optional<Rejection> checkVersion(int version, int before) {
+        // R-V1: networks that mine keep rules 1.
+        if (genesis.quorum().isEmpty() && version != RulesVersion.COIN) {
+            return rejected(
+                    RejectionReason.UNKNOWN_VERSION,
+                    "block version " + version + " is unknown on a network that mines");
+        }
+        // R-V2: the version never decreases, and rises by one at most.
+        return version == before || version - 1 == before
+                ? Optional.empty()
+                : rejected(
+                        RejectionReason.UNKNOWN_VERSION,
+                        "block version " + version + " cannot follow version " + before);
     }
 
     /** R-H4: checkpoints carry a state root. It is verified when the block is connected. */
@@ -75,6 +93,16 @@ final class HeaderRules {
 
     private Optional<Rejection> checkTime(
             BlockHeader header, HeaderRecord parent, long nowMillis, Function<BlockHash, HeaderRecord> ancestors) {
+        // R-V3: from rules 2 on, a block's time is above its parent's. This replaces R-H5.
+        if (header.version() >= RulesVersion.ASSETS) {
+            long before = parent.header().timestampMillis();
+            return header.timestampMillis() > before
+                    ? Optional.empty()
+                    : rejected(
+                            RejectionReason.TIMESTAMP_TOO_OLD,
+                            "the timestamp " + header.timestampMillis() + " ms is not above " + before
+                                    + " ms, that of the parent");
+        }
         // R-H5: timestamps must advance. The rule uses the median, so that no single miner can hold the time back.
         long median = medianTimestampMillis(parent, ancestors);
         if (header.timestampMillis() <= median) {
@@ -105,9 +133,12 @@ final class HeaderRules {
         return timestamps[count / 2];
     }
 
-    /** R-H5: the earliest time that the block after {@code parent} may carry. */
-    static long earliestMillis(HeaderRecord parent, Function<BlockHash, HeaderRecord> ancestors) {
-        return medianTimestampMillis(parent, ancestors) + 1;
+    /** R-H5 and R-V3: the earliest time that the block after {@code parent} may carry. */
+    static long earliestMillis(int rules, HeaderRecord parent, Function<BlockHash, HeaderRecord> ancestors) {
+        return 1
+                + (rules >= RulesVersion.ASSETS
+                        ? parent.header().timestampMillis()
+                        : medianTimestampMillis(parent, ancestors));
     }
 
     private static Optional<Rejection> rejected(RejectionReason reason, String detail) {

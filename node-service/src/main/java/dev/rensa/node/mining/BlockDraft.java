@@ -29,6 +29,7 @@ public record BlockDraft(HeaderTemplate template, List<Transaction> transactions
 
     private BlockHeader header(Hash transactionsRoot) {
         return new BlockHeader(
+                template.rules(),
                 template.height(),
                 template.parent(),
                 transactionsRoot,

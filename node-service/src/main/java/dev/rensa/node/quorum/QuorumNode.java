@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
@@ -23,7 +24,6 @@ import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.verdict.Rejection;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -72,10 +72,10 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     /**
      * Clocks.
      *
-     * @param clock wall-clock time
+     * @param clock the ledger clock, which this consensus adjusts
      * @param monotonicMillis a clock that never goes back
      */
-    public record Time(InstantSource clock, LongSupplier monotonicMillis, Timers timers) {}
+    public record Time(AdjustedClock clock, LongSupplier monotonicMillis, Timers timers) {}
 
     /**
      * Creates the consensus of one node.

@@ -1,9 +1,9 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.protocol.quorum.Validators;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -12,15 +12,14 @@ import java.util.stream.LongStream;
  * the local clock is wrong. Other peers have no say, because anybody can start many of them. Writer thread only.
  */
 final class ValidatorClock {
-    private final InstantSource local;
-    private long correctionMillis;
+    private final AdjustedClock clock;
 
-    ValidatorClock(InstantSource local) {
-        this.local = local;
+    ValidatorClock(AdjustedClock clock) {
+        this.clock = clock;
     }
 
     long millis() {
-        return local.millis() + correctionMillis;
+        return clock.millis();
     }
 
     /**
@@ -36,6 +35,6 @@ final class ValidatorClock {
         // Of two middle values, the one closer to the local clock counts.
         long median = Math.clamp(0, ahead[(ahead.length - 1) / 2], ahead[ahead.length / 2]);
         boolean isWrong = ahead.length >= validators.quorum() && Math.abs(median) > Chain.MAX_FUTURE_MILLIS;
-        correctionMillis = isWrong ? median : 0;
+        clock.correctBy(isWrong ? median : 0);
     }
 }

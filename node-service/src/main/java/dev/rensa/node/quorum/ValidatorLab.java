@@ -158,6 +158,7 @@ public final class ValidatorLab implements PeerEvents {
     /** Another valid block for the same slot: an empty one, a millisecond later. */
     static BlockHeader twinOf(BlockHeader header) {
         return new BlockHeader(
+                header.version(),
                 header.height(),
                 header.parent(),
                 Block.transactionsRoot(List.of()),

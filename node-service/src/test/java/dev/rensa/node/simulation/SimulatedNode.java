@@ -1,5 +1,6 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.FaultyStorage;
 import dev.rensa.node.chain.ProofOfWork;
@@ -205,7 +206,7 @@ final class SimulatedNode implements NodeListener {
                 core,
                 block -> core.mined(block, _ -> {}),
                 self(),
-                new QuorumNode.Time(clock, world.schedule()::nowMillis, timers),
+                new QuorumNode.Time(new AdjustedClock(chain, clock), world.schedule()::nowMillis, timers),
                 new Random(random.nextLong()),
                 world.validatorEvents(this));
     }

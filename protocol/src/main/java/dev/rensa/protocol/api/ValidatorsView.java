@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why no block becomes final although one should, as readable text; absent if all is well
  * @param validators in the order in which they lead
  * @param evidence validators that contradicted themselves
+ * @param rules the version of the rules, and the state of a switch; absent from a node that knows only rules 1
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ValidatorsView(
@@ -29,7 +30,37 @@ public record ValidatorsView(
         int blocks,
         @Nullable String problem,
         List<ValidatorView> validators,
-        List<EvidenceView> evidence) {
+        List<EvidenceView> evidence,
+        @Nullable RulesView rules) {
+
+    /**
+     * The rules of the network. It switches to the next version when all validators are armed.
+     *
+     * @param current the version of the newest final block
+     * @param known the newest version that this node's program knows
+     * @param needed the version that this node must know to follow the network again; absent while it follows
+     * @param requested the version for which this node's operator has armed it; absent if no switch is ahead
+     * @param armed node keys of the validators that are armed for the next version
+     * @param tooOld connected nodes that do not know the next version, or the current one if there is no next
+     * @param waiting what a switch that some validator is armed for waits for, as readable text
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record RulesView(
+            int current,
+            int known,
+            @Nullable Integer needed,
+            @Nullable Integer requested,
+            List<String> armed,
+            List<OldNodeView> tooOld,
+            @Nullable String waiting) {}
+
+    /**
+     * A connected node whose program is too old.
+     *
+     * @param agent its software and version
+     * @param known the newest version of the rules that it knows
+     */
+    public record OldNodeView(String nodeKey, String name, String agent, int known) {}
 
     /**
      * One validator.
