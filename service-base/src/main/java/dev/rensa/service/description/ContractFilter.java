@@ -236,6 +236,12 @@ public final class ContractFilter implements OASFilter {
                                 .description("The HTTP status"))
                 .addProperty("detail", text("What was wrong, which limit or setting applies, and what to do"))
                 .addProperty("code", text("The machine-readable reason"))
+                .addProperty(
+                        "operation",
+                        OASFactory.createSchema()
+                                .addType(Schema.SchemaType.INTEGER)
+                                .format("int32")
+                                .description("Position of the operation that caused it, from 0"))
                 .required(List.of("type", "title", "status", "code"));
     }
 

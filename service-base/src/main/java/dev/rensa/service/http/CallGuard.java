@@ -30,6 +30,7 @@ public class CallGuard {
         }
         if (request.query() != null && rules.isApi(route.template())) {
             rules.queries().check(route.query().keySet(), context.queryParams(), MethodGuard.reads(request));
+            IgnoredParameters.report(route.query().keySet(), context);
         }
     }
 }

@@ -46,11 +46,15 @@ public record QueryRules(Names names, BiPredicate<String, String> isEmpty, Probl
                 throw ProblemException.malformed(
                         "`" + given + "` is not a parameter of this call: write `" + meant.get() + "`");
             } else if (names == Names.STRICT && !reads) {
-                throw ProblemException.malformed("the query has the parameter `" + JsonProblems.printable(given)
-                        + "`, but this call takes "
-                        + (declared.isEmpty() ? "none" : "only `" + String.join("`, `", declared) + "`"));
+                throw undeclared(given, declared);
             }
         }
+    }
+
+    static ProblemException undeclared(String given, Set<String> declared) {
+        return ProblemException.malformed("the query has the parameter `" + JsonProblems.printable(given)
+                + "`, but this call takes "
+                + (declared.isEmpty() ? "none" : "only `" + String.join("`, `", declared) + "`"));
     }
 
     private void checkValues(String name, List<String> values) {

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.PreferHeader;
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.client.ClientRequestContext;
+import jakarta.ws.rs.client.ClientRequestFilter;
 import jakarta.ws.rs.ext.ContextResolver;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,7 +61,8 @@ public final class NodeCalls {
                 .baseUri(url)
                 .connectTimeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .register(new LenientJson());
+                .register(new LenientJson())
+                .register(new StrictHandling());
     }
 
     /**
@@ -223,6 +227,14 @@ public final class NodeCalls {
         String message = failure.getMessage();
         return "the answer of " + url + " cannot be read: "
                 + (message == null ? failure.getClass().getSimpleName() : message);
+    }
+
+    /** An older node must refuse a filter that it does not know, instead of answering without it. */
+    private static final class StrictHandling implements ClientRequestFilter {
+        @Override
+        public void filter(ClientRequestContext request) {
+            request.getHeaders().add(PreferHeader.NAME, PreferHeader.STRICT);
+        }
     }
 
     private static final class LenientJson implements ContextResolver<ObjectMapper> {

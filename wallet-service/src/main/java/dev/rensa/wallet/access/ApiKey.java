@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * A key of a client, without its secret.
  *
  * @param name for people and for the logs of who did what, 1 to 100 characters
- * @param hash SHA-256 of the secret in hexadecimal
+ * @param hash see {@link KeySecret#hash} and {@link KeySecret#limitedHash}
  * @param createdBy who made it
  * @param revokedAtMillis when it was revoked
  */
@@ -14,6 +14,7 @@ public record ApiKey(
         String id,
         String name,
         Role role,
+        WalletScope scope,
         String hash,
         long createdAtMillis,
         String createdBy,

@@ -66,7 +66,8 @@ public final class KeyRing {
     public Optional<ApiKey> find(String secret) {
         return secret.length() > KeySecret.MAX_LENGTH
                 ? Optional.empty()
-                : Optional.ofNullable(activeByHash.get(KeySecret.hash(secret)));
+                : Optional.ofNullable(activeByHash.get(KeySecret.hash(secret)))
+                        .or(() -> Optional.ofNullable(activeByHash.get(KeySecret.limitedHash(secret))));
     }
 
     /** Whether a previously found key is still valid. */
@@ -80,7 +81,11 @@ public final class KeyRing {
      * @throws ProblemException if it is the first key and lacks the admin role, has the name of the configured
      *     key, or there are too many
      */
-    public synchronized Created create(String name, Role role, String by) {
+    public synchronized Created create(String name, Role role, WalletScope scope, String by) {
+        if (role == Role.ADMIN && scope.isLimited()) {
+            throw ProblemException.malformed(
+                    "an administrator's key cannot be limited to `wallets`, because it can create other keys");
+        }
         if (isOpen() && role != Role.ADMIN) {
             throw new ProblemException(
                     WalletProblem.FIRST_KEY_MUST_BE_ADMIN,
@@ -105,8 +110,17 @@ public final class KeyRing {
                 .toList();
         String secret = KeySecret.generate(random);
         ApiKey key = new ApiKey(
-                UUID.randomUUID().toString(), name, role, KeySecret.hash(secret), clock.millis(), by, null, null);
-        audit.order(by, "key-created", role.code() + " key " + key.id() + " for " + name, () -> {
+                UUID.randomUUID().toString(),
+                name,
+                role,
+                scope,
+                scope.isLimited() ? KeySecret.limitedHash(secret) : KeySecret.hash(secret),
+                clock.millis(),
+                by,
+                null,
+                null);
+        String limit = scope.isLimited() ? ", limited to the wallets " + String.join(", ", scope.sorted()) : "";
+        audit.order(by, "key-created", role.code() + " key " + key.id() + " for " + name + limit, () -> {
             forgotten.forEach(each -> store.forget(each.id()));
             store.add(key);
         });
@@ -153,7 +167,16 @@ public final class KeyRing {
             throw new IllegalArgumentException("rensa.wallet.access.admin-key must have " + KeySecret.MIN_LENGTH
                     + " to " + KeySecret.MAX_LENGTH + " random characters: generate it with `openssl rand -hex 32`");
         }
-        return new ApiKey(CONFIGURED, CONFIGURED, Role.ADMIN, KeySecret.hash(secret), now, "configuration", null, null);
+        return new ApiKey(
+                CONFIGURED,
+                CONFIGURED,
+                Role.ADMIN,
+                WalletScope.ALL,
+                KeySecret.hash(secret),
+                now,
+                "configuration",
+                null,
+                null);
     }
 
     /** A fresh key and its secret, which is shown once. */

@@ -33,4 +33,12 @@ public final class KeySecret {
     public static String hash(String secret) {
         return HexFormat.of().formatHex(Sha256.hash(secret.getBytes(StandardCharsets.UTF_8)));
     }
+
+    /**
+     * The hash that is stored for a key that is limited to some wallets. Versions that know no such limits cannot find
+     * it, so the key gains nothing during an upgrade or after a rollback. No text has the first byte in UTF-8.
+     */
+    static String limitedHash(String secret) {
+        return HexFormat.of().formatHex(Sha256.hash(new byte[] {(byte) 0xff}, secret.getBytes(StandardCharsets.UTF_8)));
+    }
 }

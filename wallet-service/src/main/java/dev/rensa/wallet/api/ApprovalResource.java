@@ -62,7 +62,7 @@ public class ApprovalResource {
             @QueryParam("before") @PageCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
 
-        List<Approval> page = approvals.list(state, before, limit);
+        List<Approval> page = approvals.list(state, caller.scope().sorted(), before, limit);
         return new PolicyViews.ApprovalList(
                 page.stream().map(this::view).toList(),
                 page.size() < limit ? null : page.getLast().id());

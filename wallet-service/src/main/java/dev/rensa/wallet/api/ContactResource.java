@@ -31,6 +31,7 @@ import jakarta.ws.rs.core.Response;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -68,7 +69,9 @@ public class ContactResource {
     @RolesAllowed("reader")
     @Operation(summary = "Lists contacts, sorted by name")
     public KeyViews.ContactList listContacts() {
-        return new KeyViews.ContactList(contacts.list().stream().map(this::view).toList());
+        // The address book is shared by all wallets.
+        List<Contact> visible = caller.scope().isLimited() ? List.of() : contacts.list();
+        return new KeyViews.ContactList(visible.stream().map(this::view).toList());
     }
 
     @PUT

@@ -3,7 +3,9 @@ package dev.rensa.wallet.api;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.WalletLookup;
 import dev.rensa.wallet.api.view.AccessViews;
 import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -19,6 +21,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -33,9 +38,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class KeyResource {
 
     private final KeyRing ring;
+    private final WalletLookup lookup;
     private final Caller caller;
 
-    public KeyResource(KeyRing ring, Caller caller) {
+    KeyResource(KeyRing ring, WalletLookup lookup, Caller caller) {
+        this.lookup = lookup;
         this.ring = ring;
         this.caller = caller;
     }
@@ -49,11 +56,14 @@ public class KeyResource {
             value = AccessViews.KeyView.class,
             responseCode = "201",
             responseDescription = "The key with its secret")
+    @APIResponse(responseCode = "404", description = "unknown-wallet")
     @APIResponse(responseCode = "409", description = "first-key-must-be-admin, reserved-name or too-many-keys")
     public Response createKey(@NotNull @Valid AccessViews.NewKey body) {
-
+        List<String> wallets = Objects.requireNonNullElse(body.wallets(), List.of());
+        WalletScope scope = new WalletScope(
+                wallets.stream().map(id -> lookup.wallet(id).id().value()).collect(Collectors.toSet()));
         KeyRing.Created created =
-                ring.create(body.name().strip(), Role.ofCode(body.role()).orElseThrow(), caller.actor());
+                ring.create(body.name().strip(), Role.ofCode(body.role()).orElseThrow(), scope, caller.actor());
         return Response.status(Response.Status.CREATED)
                 .entity(AccessViews.KeyView.of(created.key(), created.secret()))
                 .build();

@@ -12,7 +12,7 @@ import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.request.WalletInputs.RequestKey;
 import dev.rensa.wallet.api.request.WalletLookup;
-import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.PayoutPresenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Nodes;
@@ -20,7 +20,6 @@ import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
 import dev.rensa.wallet.transfer.PayoutStore;
-import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import io.quarkus.vertx.http.Compressed;
@@ -43,8 +42,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -71,7 +68,7 @@ public class PayoutResource {
     private final PaymentReader reader;
     private final Nodes nodes;
     private final PayoutStore store;
-    private final Presenter presenter;
+    private final PayoutPresenter presenter;
     private final Caller caller;
 
     PayoutResource(
@@ -80,7 +77,7 @@ public class PayoutResource {
             PaymentReader reader,
             Nodes nodes,
             PayoutStore store,
-            Presenter presenter,
+            PayoutPresenter presenter,
             Caller caller) {
         this.payouts = payouts;
         this.lookup = lookup;
@@ -183,7 +180,7 @@ public class PayoutResource {
         List<Payout> page = store.list(
                 nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), limit);
         return new Views.PayoutList(
-                page.stream().map(this::view).toList(),
+                page.stream().map(presenter::view).toList(),
                 page.size() < limit ? null : page.getLast().id().value());
     }
 
@@ -210,39 +207,18 @@ public class PayoutResource {
                 .orElseThrow(() ->
                         new ProblemException(WalletProblem.UNKNOWN_PAYOUT, "this wallet has no payout with this id"));
 
-        List<Transfer> lines = store.lines(payout.id(), from, limit);
-        int next = from + lines.size();
-        return new Views.PayoutPage(
-                view(payout),
-                from,
-                lines.stream().map(line -> presenter.transfer(line, null)).toList(),
-                next < payout.lines() ? next : null);
+        return presenter.page(payout, from, limit);
     }
 
     private Response accept(Wallet wallet, String key, int account, List<PayoutReader.Line> lines) {
 
         Payouts.Accepted accepted = payouts.submit(reader.payout(wallet, account, lines, key, caller.actor()));
-        return Response.accepted(view(accepted.payout()))
+        return Response.accepted(presenter.view(accepted.payout()))
                 .header(
                         "Location",
                         "/wallets/" + wallet.id() + "/payouts/"
                                 + accepted.payout().id())
                 .header(WalletTransferResource.REPLAYED, accepted.replayed())
                 .build();
-    }
-
-    private Views.PayoutView view(Payout payout) {
-        Map<String, Integer> states = store.states(payout.id()).entrySet().stream()
-                .collect(Collectors.toMap(state -> state.getKey().code(), Map.Entry::getValue));
-        return new Views.PayoutView(
-                payout.id().value(),
-                payout.wallet().value(),
-                payout.network().toHex(),
-                payout.idempotencyKey(),
-                payout.createdAtMillis(),
-                payout.lines(),
-                payout.total(),
-                states,
-                payout.formerChain());
     }
 }

@@ -62,22 +62,25 @@ public class StatusResource {
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
     public Views.WalletStatusView getStatus() {
+        boolean isLimited = caller.scope().isLimited();
+        Views.ReconciliationView reconciliation = Views.ReconciliationView.of(tracker.reconciliation());
         return new Views.WalletStatusView(
                 nodes.network().isPresent() && !nodes.usable().isEmpty(),
                 nodes.network().map(presenter::network).orElse(null),
                 nodes.health().stream().map(presenter::node).toList(),
-                writer.openCount(),
+                isLimited ? 0 : writer.openCount(),
                 presenter.followedHeight(),
                 nodes.network()
                         .map(network -> network.confirmations(settings.confirmations()))
                         .orElse(settings.confirmations()),
                 faucet.wallet()
+                        .filter(_ -> !isLimited)
                         .map(wallet ->
                                 presenter.address(wallet.accounts().getFirst().key()))
                         .orElse(null),
                 ring.isOpen() ? "loopback" : "keys",
                 caller.actor(),
                 clock.millis(),
-                Views.ReconciliationView.of(tracker.reconciliation()));
+                isLimited ? new Views.ReconciliationView(0, reconciliation.missingBlocks(), null) : reconciliation);
     }
 }

@@ -5,8 +5,11 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.loop.WorkLoop;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
+import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.TransferNotice;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
 import io.smallrye.mutiny.subscription.MultiEmitter;
@@ -150,6 +153,15 @@ public final class TransferStreams implements AutoCloseable {
 
     private record Listener(
             MultiEmitter<? super Line> emitter, Semaphore demand, TransferFeed.Filter filter, Caller.Standing who) {
+        boolean sees(Notice notice) {
+            return switch (notice) {
+                case TransferNotice it -> who.scope().permits(it.wallet().value());
+                case ReceivedNotice it ->
+                    who.scope().permits(it.payment().wallet().value());
+                case DivergenceNotice _ -> !who.scope().isLimited();
+            };
+        }
+
         /** False if the listener does not read. */
         boolean send(Line line) throws InterruptedException {
             if (!demand.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
@@ -200,7 +212,7 @@ public final class TransferStreams implements AutoCloseable {
                 sentNanos = System.nanoTime();
                 continue;
             }
-            for (Notice notice : page.notices()) {
+            for (Notice notice : page.notices().stream().filter(listener::sees).toList()) {
                 EventPosition at = new EventPosition(reading.epoch() + notice.atMillis(), notice.sequence());
                 if (!listener.send(new Line(at, notice, false))) {
                     return;

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.service.description.CommonErrors;
 import dev.rensa.service.description.FieldRules;
+import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.caller.AccessSettings;
 import dev.rensa.wallet.transfer.NoticeType;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
@@ -49,10 +50,24 @@ public final class WalletDescription implements OASFilter {
                 operation.getParameters().forEach(WalletDescription::describeParameter);
             }
             describeBody(operation);
+            describeWaiting(path, operation, item);
             describeStatuses(path, operation);
             describeRoles(operation);
             operation.getResponses().getAPIResponses().values().forEach(answer -> describe(answer.getContent()));
         });
+    }
+
+    private static void describeWaiting(String path, Operation operation, PathItem item) {
+        boolean waits = operation.equals(item.getGET())
+                ? path.endsWith("{transferId}") || path.endsWith("{payoutId}")
+                : path.matches(".*/(transfers|operations|payouts|faucet|fee|cancel)");
+        if (waits) {
+            operation.addParameter(OASFactory.createParameter()
+                    .name(PreferHeader.NAME)
+                    .in(Parameter.In.HEADER)
+                    .description("`wait=10` answers when the payment is final or has ended, at the latest after 10 s")
+                    .schema(OASFactory.createSchema().addType(SchemaType.STRING).pattern("^[ -~]*$")));
+        }
     }
 
     private static void describeParameter(Parameter parameter) {
@@ -126,7 +141,7 @@ public final class WalletDescription implements OASFilter {
     private static void describeStatuses(String path, Operation operation) {
         CommonErrors.add(operation, 400, "malformed-request");
         CommonErrors.add(operation, 401, "credentials-required or credentials-refused");
-        CommonErrors.add(operation, 403, "role-missing, loopback-only or foreign-origin");
+        CommonErrors.add(operation, 403, "role-missing, key-limited, loopback-only or foreign-origin");
         CommonErrors.add(operation, 406, "not-acceptable");
         CommonErrors.add(operation, 429, "too-many-requests");
         CommonErrors.add(operation, 500, "internal-error or storage-failure");

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.request.RequestBodies;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
@@ -12,6 +13,7 @@ import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Network;
@@ -36,6 +38,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -123,7 +126,7 @@ public class WalletResource {
                     @Schema(description = "Number of entries to skip")
                     int offset,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
-        return new Views.WalletPage(wallets.list(offset, limit).stream()
+        return new Views.WalletPage(visible(offset, limit).stream()
                 .map(wallet -> presenter.wallet(wallet, (String) null))
                 .toList());
     }
@@ -195,6 +198,17 @@ public class WalletResource {
         wallets.rename(wallet.id(), index, body.label().strip());
         Wallet renamed = lookup.wallet(id);
         return presenter.account(WalletLookup.account(renamed, index), renamed.watchOnly(), null);
+    }
+
+    private List<Wallet> visible(int offset, int limit) {
+        WalletScope scope = caller.scope();
+        return scope.isLimited()
+                ? scope.sorted().stream()
+                        .flatMap(id -> wallets.find(new WalletId(id)).stream())
+                        .skip(offset)
+                        .limit(limit)
+                        .toList()
+                : wallets.list(offset, limit);
     }
 
     private static Response created(Object entity) {

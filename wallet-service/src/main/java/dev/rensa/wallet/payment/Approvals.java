@@ -33,16 +33,18 @@ public final class Approvals {
     }
 
     public Approval get(String id) {
-        return store.find(id)
-                .orElseThrow(() -> new ProblemException(
-                        WalletProblem.UNKNOWN_APPROVAL, "no approval has this id: see GET /approvals"));
+        return store.find(id).orElseThrow(Approvals::unknown);
+    }
+
+    public static ProblemException unknown() {
+        return new ProblemException(WalletProblem.UNKNOWN_APPROVAL, "no approval has this id: see GET /approvals");
     }
 
     /** A page, newest first. Without a state it has those that are waiting, or approved but not yet sent. */
-    public List<Approval> list(@Nullable String state, @Nullable String before, int limit) {
+    public List<Approval> list(@Nullable String state, List<String> wallets, @Nullable String before, int limit) {
         return state == null
-                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), before, limit)
-                : store.list(state, before, limit);
+                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), wallets, before, limit)
+                : store.list(state, wallets, before, limit);
     }
 
     /**

@@ -34,14 +34,15 @@ public interface ApprovalStore {
      * @param before only older ones than the one of this id, when given
      * @param limit 1 to 1,000
      */
-    List<Approval> listOpen(long sinceMillis, @Nullable String before, int limit);
+    List<Approval> listOpen(long sinceMillis, List<String> wallets, @Nullable String before, int limit);
 
     /**
      * A page, newest first.
      *
      * @param state only of that state
+     * @param wallets only of the wallets with these ids; empty for all
      * @param before only older ones than the one of this id, when given
      * @param limit 1 to 1,000
      */
-    List<Approval> list(String state, @Nullable String before, int limit);
+    List<Approval> list(String state, List<String> wallets, @Nullable String before, int limit);
 }

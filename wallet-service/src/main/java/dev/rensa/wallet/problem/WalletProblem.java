@@ -14,6 +14,7 @@ public enum WalletProblem implements ProblemCode {
     CREDENTIALS_REFUSED(401),
     CREDENTIALS_REQUIRED(401),
 
+    KEY_LIMITED(403),
     LOOPBACK_ONLY(403),
     OTHER_PERSON(403),
     ROLE_MISSING(403),

@@ -5,10 +5,12 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 
 /** API keys in a table. */
 @Singleton
@@ -23,10 +25,11 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
     @Override
     public void add(ApiKey key) {
         database.update(
-                Sql.insert("api_key", "id, name, role, hash, created_at, created_by"),
+                Sql.insert("api_key", "id, name, role, wallets, hash, created_at, created_by"),
                 key.id(),
                 key.name(),
                 key.role().code(),
+                key.scope().isLimited() ? String.join(",", key.scope().sorted()) : null,
                 key.hash(),
                 key.createdAtMillis(),
                 key.createdBy());
@@ -46,17 +49,19 @@ public final class JdbcApiKeyStore implements ApiKeyStore {
     @Override
     public List<ApiKey> list() {
         return database.query(
-                "SELECT id, name, role, hash, created_at, created_by, revoked_at, revoked_by FROM api_key"
-                        + " ORDER BY created_at, id",
+                "SELECT id, name, role, wallets, hash, created_at, created_by, revoked_at, revoked_by"
+                        + " FROM api_key ORDER BY created_at, id",
                 JdbcApiKeyStore::read);
     }
 
     private static ApiKey read(ResultSet row) throws SQLException {
         String role = row.getString("role");
+        String wallets = row.getString("wallets");
         return new ApiKey(
                 row.getString("id"),
                 row.getString("name"),
                 Role.ofCode(role).orElseThrow(() -> new SQLException("an API key has the unknown role " + role)),
+                wallets == null ? WalletScope.ALL : new WalletScope(Set.copyOf(List.of(wallets.split(",", -1)))),
                 row.getString("hash"),
                 row.getLong("created_at"),
                 row.getString("created_by"),

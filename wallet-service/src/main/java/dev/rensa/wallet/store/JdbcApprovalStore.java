@@ -107,22 +107,25 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     @Override
-    public List<Approval> listOpen(long sinceMillis, @Nullable String before, int limit) {
-        return page("(" + OPEN + ") AND created_at > ?", sinceMillis, before, limit);
+    public List<Approval> listOpen(long sinceMillis, List<String> wallets, @Nullable String before, int limit) {
+        return page("(" + OPEN + ") AND created_at > ?", sinceMillis, wallets, before, limit);
     }
 
     @Override
-    public List<Approval> list(String state, @Nullable String before, int limit) {
-        return page("state = ?", state, before, limit);
+    public List<Approval> list(String state, List<String> wallets, @Nullable String before, int limit) {
+        return page("state = ?", state, wallets, before, limit);
     }
 
-    private List<Approval> page(String which, Object parameter, @Nullable String before, int limit) {
+    private List<Approval> page(
+            String which, Object parameter, List<String> wallets, @Nullable String before, int limit) {
+        String owned = wallets.isEmpty() ? "" : " AND wallet_id IN " + Sql.placeholders(wallets.size());
         String older =
                 before == null ? "" : " AND (created_at, id) < (SELECT created_at, id FROM approval WHERE id = ?)";
         return database.query(
-                SELECT + " WHERE " + which + older + " ORDER BY created_at DESC, id DESC LIMIT ?",
+                SELECT + " WHERE " + which + owned + older + " ORDER BY created_at DESC, id DESC LIMIT ?",
                 JdbcApprovalStore::read,
                 parameter,
+                wallets,
                 before == null ? List.of() : before,
                 limit);
     }

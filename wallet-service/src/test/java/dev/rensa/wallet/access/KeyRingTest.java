@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -47,11 +48,11 @@ class KeyRingTest {
     void shouldBeOpenUntilTheFirstKeyWhichIsAnAdministrators() {
         KeyRing ring = ring(Optional.empty(), false);
         assertThat(ring.isOpen()).isTrue();
-        assertThatThrownBy(() -> ring.create("shop", Role.SPENDER, "local"))
+        assertThatThrownBy(() -> ring.create("shop", Role.SPENDER, WalletScope.ALL, "local"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("administrator");
 
-        KeyRing.Created first = ring.create("me", Role.ADMIN, "local");
+        KeyRing.Created first = ring.create("me", Role.ADMIN, WalletScope.ALL, "local");
 
         assertThat(ring.isOpen()).isFalse();
         assertThat(ring.find(first.secret())).contains(first.key());
@@ -63,15 +64,26 @@ class KeyRingTest {
     void shouldLetNoKeyPassForTheConfiguredOneInTheLog() {
         KeyRing ring = ring(Optional.of(CONFIGURED), false);
 
-        assertThatThrownBy(() -> ring.create(KeyRing.CONFIGURED, Role.READER, "key:me"))
+        assertThatThrownBy(() -> ring.create(KeyRing.CONFIGURED, Role.READER, WalletScope.ALL, "key:me"))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         e -> assertThat(e.problem().code()).isEqualTo("reserved-name"));
     }
 
     @Test
+    void shouldHideALimitedKeyFromVersionsThatKnowNoLimits() {
+        WalletScope scope = new WalletScope(Set.of("till", "safe"));
+        KeyRing.Created created = ring(Optional.of(CONFIGURED), false).create("shop", Role.SPENDER, scope, "local");
+
+        assertThat(ring(Optional.of(CONFIGURED), false).find(created.secret()).map(ApiKey::scope))
+                .contains(scope);
+        assertThat(store.list().getFirst().hash()).isNotEqualTo(KeySecret.hash(created.secret()));
+    }
+
+    @Test
     void shouldKeepNothingOfASecretButItsHash() {
-        KeyRing.Created created = ring(Optional.of(CONFIGURED), false).create("shop", Role.SPENDER, "local");
+        KeyRing.Created created =
+                ring(Optional.of(CONFIGURED), false).create("shop", Role.SPENDER, WalletScope.ALL, "local");
 
         assertThat(store.list().toString() + created + created.key().hash())
                 .doesNotContain(created.secret())
@@ -81,7 +93,7 @@ class KeyRingTest {
     @Test
     void shouldForgetARevokedKeyAtOnceAndOnOtherReplicasAtTheirNextLook() {
         KeyRing here = ring(Optional.of(CONFIGURED), false);
-        KeyRing.Created created = here.create("shop", Role.SPENDER, "key:me");
+        KeyRing.Created created = here.create("shop", Role.SPENDER, WalletScope.ALL, "key:me");
         KeyRing there = ring(Optional.of(CONFIGURED), false);
         assertThat(there.find(created.secret())).isPresent();
 
@@ -99,7 +111,8 @@ class KeyRingTest {
 
     @Test
     void shouldNotBringARevokedKeyBackWithAListThatWasReadBefore() throws Exception {
-        KeyRing.Created created = ring(Optional.of(CONFIGURED), false).create("shop", Role.SPENDER, "key:me");
+        KeyRing.Created created =
+                ring(Optional.of(CONFIGURED), false).create("shop", Role.SPENDER, WalletScope.ALL, "key:me");
         SlowStore slow = new SlowStore(store);
         KeyRing ring = new KeyRing(slow, audit, Optional.of(CONFIGURED), false, new SecureRandom(), Clock.systemUTC());
         slow.holdTheNextList();
@@ -122,14 +135,15 @@ class KeyRingTest {
     @Test
     void shouldForgetTheKeyThatWasRevokedFirstRatherThanMakeNoneAnyMore() {
         for (int i = 0; i < 3; i++) {
-            store.add(new ApiKey("key-" + i, "shop", Role.READER, "hash-" + i, i, "local", null, null));
+            store.add(
+                    new ApiKey("key-" + i, "shop", Role.READER, WalletScope.ALL, "hash-" + i, i, "local", null, null));
         }
         store.revoke("key-1", 5, "key:me");
         store.revoke("key-0", 6, "key:me");
         KeyRing ring = new KeyRing(
                 new Crowd(store), audit, Optional.of(CONFIGURED), false, new SecureRandom(), Clock.systemUTC());
 
-        ring.create("next", Role.READER, "key:me");
+        ring.create("next", Role.READER, WalletScope.ALL, "key:me");
 
         assertThat(store.list())
                 .extracting(ApiKey::id)
@@ -161,7 +175,15 @@ class KeyRingTest {
                             store.list().stream(),
                             IntStream.range(3, KeyRing.MAX_KEYS)
                                     .mapToObj(i -> new ApiKey(
-                                            "crowd-" + i, "crowd", Role.READER, "c" + i, i, "local", 1000L, "local")))
+                                            "crowd-" + i,
+                                            "crowd",
+                                            Role.READER,
+                                            WalletScope.ALL,
+                                            "c" + i,
+                                            i,
+                                            "local",
+                                            1000L,
+                                            "local")))
                     .toList();
         }
     }
@@ -214,10 +236,10 @@ class KeyRingTest {
     @Test
     void shouldNotLetTheLastAdministratorGo() {
         KeyRing ring = ring(Optional.empty(), false);
-        KeyRing.Created only = ring.create("me", Role.ADMIN, "local");
+        KeyRing.Created only = ring.create("me", Role.ADMIN, WalletScope.ALL, "local");
         assertThatThrownBy(() -> ring.revoke(only.key().id(), "key:me")).hasMessageContaining("last administrator");
 
-        ring.create("you", Role.ADMIN, "key:me");
+        ring.create("you", Role.ADMIN, WalletScope.ALL, "key:me");
 
         assertThat(ring.revoke(only.key().id(), "key:you")).isTrue();
         assertThat(ring.isOpen()).isFalse();
@@ -236,7 +258,8 @@ class KeyRingTest {
 
     @Test
     void shouldMakeAndRevokeNoKeyWithoutItsLineInTheLog() {
-        KeyRing.Created kept = ring(Optional.of(CONFIGURED), false).create("kept", Role.READER, "key:me");
+        KeyRing.Created kept =
+                ring(Optional.of(CONFIGURED), false).create("kept", Role.READER, WalletScope.ALL, "key:me");
         AuditStore full = new FullLog(new JdbcAuditStore(database));
         KeyRing ring = new KeyRing(
                 store,
@@ -246,7 +269,8 @@ class KeyRingTest {
                 new SecureRandom(),
                 Clock.systemUTC());
 
-        assertThatThrownBy(() -> ring.create("lost", Role.READER, "key:me")).hasMessageContaining("full");
+        assertThatThrownBy(() -> ring.create("lost", Role.READER, WalletScope.ALL, "key:me"))
+                .hasMessageContaining("full");
         assertThatThrownBy(() -> ring.revoke(kept.key().id(), "key:me")).hasMessageContaining("full");
 
         assertThat(store.list()).containsExactly(kept.key());

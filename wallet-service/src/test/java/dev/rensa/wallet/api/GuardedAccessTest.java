@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
@@ -129,6 +130,34 @@ public class GuardedAccessTest {
     @ValueSource(strings = {"reader", "spender", "approver"})
     void shouldLetNoOtherRoleRestore(String role) {
         problem(with(key(role)).multiPart("file", "no backup").post("/restore"), 403, "role-missing");
+    }
+
+    @Test
+    void shouldLetALimitedKeySpendFromItsOwnWalletsAlone() {
+        Awaitility.await().until(() -> admin().get("/status").path("ready"));
+        String other =
+                post(admin(), "/wallets", "{\"label\":\"other\"}").extract().path("id");
+        String limited = "{\"name\":\"till\",\"role\":\"%s\",\"wallets\":[\"%s\"]}";
+        String own = post(admin(), "/keys", limited.formatted("spender", "faucet"))
+                .body("wallets", contains("faucet"))
+                .extract()
+                .path("secret");
+        var stranger =
+                post(admin(), "/keys", limited.formatted("spender", other)).extract();
+        String payment = "{\"recipient\":\"" + RECIPIENT + "\",\"amount\":1}";
+
+        String id = post(with(own), "/wallets/faucet/transfers", payment)
+                .statusCode(202)
+                .extract()
+                .path("id");
+
+        with(own).get("/transfers/" + id).then().statusCode(200);
+        with(own).get("/wallets").then().body("wallets.id", contains("faucet"));
+        post(with(stranger.path("secret")), "/wallets/faucet/transfers", payment)
+                .statusCode(404);
+        problem(with(stranger.path("secret")).get("/transfers/" + id), 404, "unknown-transfer");
+        post(admin(), "/keys", limited.formatted("admin", other)).statusCode(400);
+        post(admin(), "/keys", limited.formatted("spender", "nowhere")).statusCode(404);
     }
 
     @Test

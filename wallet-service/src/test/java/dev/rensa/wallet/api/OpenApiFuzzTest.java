@@ -74,6 +74,7 @@ class OpenApiFuzzTest {
                 .containsExactlyInAnyOrderElementsOf(operations.stream()
                         .filter(operation -> !NEVER_SERVED.contains(operation))
                         .toList());
+        LimitedKeyCheck.assertNothingLeaks(this::answer, good);
         operations.sort((a, b) -> Boolean.compare(LAST.contains(a), LAST.contains(b)));
         List<String> failures = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Notice;
@@ -19,6 +20,7 @@ import dev.rensa.wallet.transfer.TransferState;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +36,7 @@ class TransferStreamsTest {
 
     private static final long EPOCH = 77;
 
-    private static final Caller.Standing SHOP = new Caller.Standing("key:shop", () -> true);
+    private static final Caller.Standing SHOP = new Caller.Standing("key:shop", WalletScope.ALL, () -> true);
 
     private final AtomicLong epoch = new AtomicLong(EPOCH);
     private final AtomicLong last = new AtomicLong(1000);
@@ -122,7 +124,7 @@ class TransferStreamsTest {
     @Test
     void shouldTellNothingMoreToWhoMayNotCallAnyMore() {
         AtomicBoolean holds = new AtomicBoolean(true);
-        var listener = listen((Long) null, 1000, new Caller.Standing("key:shop", holds::get));
+        var listener = listen((Long) null, 1000, new Caller.Standing("key:shop", WalletScope.ALL, holds::get));
         await(() -> listener.getItems().size() >= 2);
 
         holds.set(false);
@@ -138,6 +140,18 @@ class TransferStreamsTest {
     }
 
     @Test
+    void shouldTellALimitedKeyOnlyOfItsWallets() {
+        var own = listen(990L, 1000, new Caller.Standing("key:own", new WalletScope(Set.of("w")), () -> true));
+        var other = listen(990L, 1000, new Caller.Standing("key:other", new WalletScope(Set.of("x")), () -> true));
+
+        await(() -> notices(own).size() == 10);
+        await(() -> List.copyOf(other.getItems()).stream()
+                .anyMatch(line -> line.place().sequence() == 1000));
+
+        assertThat(notices(other)).isEmpty();
+    }
+
+    @Test
     void shouldLeaveRoomForOthersWhenOneCallerListens() {
         for (int i = 0; i < TransferStreams.MAX_LISTENERS_PER_CALLER; i++) {
             listen((Long) null, 1000);
@@ -145,7 +159,7 @@ class TransferStreamsTest {
 
         assertThatThrownBy(() -> listen((Long) null, 1000)).isInstanceOf(ProblemException.class);
 
-        var other = listen(990L, 1000, new Caller.Standing("key:other", () -> true));
+        var other = listen(990L, 1000, new Caller.Standing("key:other", WalletScope.ALL, () -> true));
         await(() -> notices(other).size() == 10);
     }
 

@@ -12,6 +12,7 @@ import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.fixture.Burial;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -373,7 +374,7 @@ class BackupStoryTest {
                                 false),
                         0);
         new JdbcApiKeyStore(database)
-                .add(new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null));
+                .add(new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, "ab".repeat(32), 5, "local", null, null));
         new JdbcAuditStore(database).add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
         new Webhooks(
                         new JdbcWebhookStore(database),

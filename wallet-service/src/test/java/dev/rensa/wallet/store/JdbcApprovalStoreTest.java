@@ -99,14 +99,18 @@ class JdbcApprovalStoreTest {
         assertThat(open(null, 3)).containsExactly("a6", "a5", "a4");
         assertThat(open("a4", 3)).containsExactly("a3", "a2", "a1");
         assertThat(open("a1", 3)).containsExactly("a0");
-        assertThat(store.listOpen(2, null, 10)).extracting(Approval::id).containsExactly("a6", "a5", "a4", "a3");
-        assertThat(store.list(Approval.WAITING, "a1", 3))
+        assertThat(store.listOpen(2, List.of(), null, 10))
+                .extracting(Approval::id)
+                .containsExactly("a6", "a5", "a4", "a3");
+        assertThat(store.list(Approval.WAITING, List.of(), "a1", 3))
                 .extracting(Approval::id)
                 .containsExactly("a0");
     }
 
     private List<String> open(@Nullable String before, int limit) {
-        return store.listOpen(0, before, limit).stream().map(Approval::id).toList();
+        return store.listOpen(0, List.of(), before, limit).stream()
+                .map(Approval::id)
+                .toList();
     }
 
     private static Approval approval(String id, String network, @Nullable String key, long at) {

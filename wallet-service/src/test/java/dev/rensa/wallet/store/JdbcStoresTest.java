@@ -10,6 +10,7 @@ import dev.rensa.wallet.access.ApiKeyStore;
 import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditStore;
 import dev.rensa.wallet.access.Role;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Contact;
@@ -86,7 +87,7 @@ class JdbcStoresTest {
     @Test
     void shouldKeepKeysAndTheLogOfOrders() {
         ApiKeyStore keys = new JdbcApiKeyStore(here);
-        ApiKey key = new ApiKey("id", "shop", Role.SPENDER, "ab".repeat(32), 5, "local", null, null);
+        ApiKey key = new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, "ab".repeat(32), 5, "local", null, null);
         keys.add(key);
         AuditStore audit = new JdbcAuditStore(here);
         audit.add(new AuditEntry("0".repeat(32), 1, "local", "key-created", "shop"));
@@ -148,7 +149,7 @@ class JdbcStoresTest {
                 .toList();
 
         assertThat(atOnce(late)).filteredOn(added -> added).hasSize(1);
-        assertThat(first.list(Approval.WAITING, null, 1000)).hasSize(Approval.MAX_WAITING);
+        assertThat(first.list(Approval.WAITING, List.of(), null, 1000)).hasSize(Approval.MAX_WAITING);
         assertThat(first.add(approval("when-they-are-too-old", null), 1)).isTrue();
     }
 

@@ -1,7 +1,10 @@
 package dev.rensa.wallet.api.caller;
 
+import dev.rensa.wallet.access.WalletScope;
 import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.function.BooleanSupplier;
@@ -28,10 +31,15 @@ public class Caller {
     /** Where the framework notes when a token expires, in seconds since 1970. */
     private static final String EXPIRY = "quarkus.identity.expire-time";
 
+    /** Holds the {@link WalletScope} of a request with a key. */
+    static final String SCOPE = "rensa.scope";
+
+    private final CurrentVertxRequest request;
     private final CurrentIdentityAssociation identity;
     private final Clock clock;
 
-    Caller(CurrentIdentityAssociation identity, Clock clock) {
+    Caller(CurrentVertxRequest request, CurrentIdentityAssociation identity, Clock clock) {
+        this.request = request;
         this.identity = identity;
         this.clock = clock;
     }
@@ -42,7 +50,7 @@ public class Caller {
      * @param stillHolds whether the caller is still authorised: a key until it is revoked, a token until it expires, a
      *     local caller until the first key exists
      */
-    public record Standing(String name, BooleanSupplier stillHolds) {
+    public record Standing(String name, WalletScope scope, BooleanSupplier stillHolds) {
         public boolean holds() {
             return stillHolds.getAsBoolean();
         }
@@ -55,7 +63,17 @@ public class Caller {
         BooleanSupplier holds = known != null
                 ? known
                 : () -> expiry == null || expiry == 0 || clock.instant().getEpochSecond() < expiry;
-        return new Standing(actor(), holds);
+        return new Standing(actor(), scope(), holds);
+    }
+
+    /** The wallets that the caller may see and spend from. */
+    public WalletScope scope() {
+        return scopeOf(request.getCurrent());
+    }
+
+    /** The same for an authenticated request. */
+    public static WalletScope scopeOf(RoutingContext authenticated) {
+        return authenticated.get(SCOPE, WalletScope.ALL);
     }
 
     /** {@code key:NAME}, {@code token:SUBJECT}, or {@code local} where no key is needed. */

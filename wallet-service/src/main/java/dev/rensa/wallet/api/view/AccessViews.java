@@ -6,9 +6,11 @@ import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.access.ApiKey;
 import dev.rensa.wallet.access.AuditEntry;
+import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.request.WalletInputs.DisplayName;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class AccessViews {
      *
      * @param name for people and logs, 1 to 100 characters
      * @param role {@code reader}, {@code spender}, {@code approver} or {@code admin}
+     * @param wallets ids of the only wallets that it may see and spend from; left out, all
      */
     public record NewKey(
             @DisplayName
@@ -30,7 +33,10 @@ public final class AccessViews {
             String name,
 
             @NotNull @Pattern(regexp = "reader|spender|approver|admin") @Schema(examples = "spender")
-            String role) {}
+            String role,
+
+            @Size(min = 1, max = WalletScope.MAX_WALLETS) @Nullable
+            List<@NotNull String> wallets) {}
 
     /**
      * A key.
@@ -42,6 +48,7 @@ public final class AccessViews {
             String id,
             String name,
             String role,
+            @Nullable List<String> wallets,
             @Nullable String secret,
             long createdAtMillis,
             String createdBy,
@@ -53,6 +60,7 @@ public final class AccessViews {
                     key.id(),
                     key.name(),
                     key.role().code(),
+                    key.scope().isLimited() ? key.scope().sorted() : null,
                     secret,
                     key.createdAtMillis(),
                     key.createdBy(),

@@ -210,7 +210,7 @@ class SecretsTest {
         all.add(new BackupViews.NewBackup(PASSPHRASE));
         all.add(DataKey.of(vault));
         all.add(new KeyViews.NewPassphrase(PASSPHRASE, PASSPHRASE));
-        all.add(new AccessViews.KeyView("id", "n", "reader", GuardedSettings.ADMIN_KEY, 0, "x", null, null));
+        all.add(new AccessViews.KeyView("id", "n", "reader", null, GuardedSettings.ADMIN_KEY, 0, "x", null, null));
         all.forEach(each -> kept.add(each.toString()));
     }
 

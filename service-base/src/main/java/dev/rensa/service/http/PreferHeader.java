@@ -1,0 +1,40 @@
+package dev.rensa.service.http;
+
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the header {@code Prefer} (RFC 7240). A preference that cannot be read is ignored, as the RFC demands. */
+public final class PreferHeader {
+
+    public static final String NAME = "Prefer";
+
+    /** Asks a service to refuse query parameters that it would ignore. */
+    public static final String STRICT = "handling=strict";
+
+    /** The response header that names the preferences which were followed. */
+    public static final String APPLIED = "Preference-Applied";
+
+    private PreferHeader() {}
+
+    /** The value of a preference in lower case. If it is given twice, the first one counts. */
+    public static Optional<String> value(HttpServerRequest request, String preference) {
+        return value(request.headers().getAll(NAME), preference);
+    }
+
+    static Optional<String> value(List<String> headers, String preference) {
+        return headers.stream()
+                .flatMap(header -> Stream.of(header.split(",", -1)))
+                .map(entry -> entry.split(";", 2)[0].split("=", 2))
+                .filter(parts -> parts[0].strip().equalsIgnoreCase(preference))
+                .findFirst()
+                .filter(parts -> parts.length == 2)
+                .map(parts -> parts[1].replace("\"", "").strip().toLowerCase(Locale.ROOT));
+    }
+
+    static boolean isStrict(HttpServerRequest request) {
+        return value(request, "handling").filter("strict"::equals).isPresent();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.rensa.wallet.access;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The wallets that a caller may see and spend from.
+ *
+ * @param ids of these wallets; empty for all
+ */
+public record WalletScope(Set<String> ids) {
+
+    public static final WalletScope ALL = new WalletScope(Set.of());
+
+    /** Most wallets of one key. They are parameters of queries, and all keys are in memory. */
+    public static final int MAX_WALLETS = 100;
+
+    public WalletScope {
+        ids = Set.copyOf(ids);
+    }
+
+    public boolean isLimited() {
+        return !ids.isEmpty();
+    }
+
+    public boolean permits(String walletId) {
+        return ids.isEmpty() || ids.contains(walletId);
+    }
+
+    /** The ids in ascending order; empty for all wallets. */
+    public List<String> sorted() {
+        return ids.stream().sorted().toList();
+    }
+}

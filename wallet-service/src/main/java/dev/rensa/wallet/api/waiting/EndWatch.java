@@ -1,0 +1,121 @@
+package dev.rensa.wallet.api.waiting;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.transfer.TransferEnds;
+import dev.rensa.wallet.transfer.TransferId;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/** Completes futures when their transfers or payouts have ended, or when their time is over. Thread-safe. */
+@Singleton
+class EndWatch implements AutoCloseable {
+
+    /** Each waiting request keeps a connection. */
+    static final int MAX_WAITING = 4_096;
+
+    private static final Duration POLL = Duration.ofMillis(10);
+
+    /** The pause is at least this multiple of the last look, so that waiting leaves the database to the payments. */
+    private static final int PAUSE_FACTOR = 4;
+
+    private static final Logger LOG = Logger.getLogger(EndWatch.class);
+
+    private record Wait(TransferId id, boolean isPayout, CompletableFuture<Boolean> over) {}
+
+    private final TransferEnds ends;
+    private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+    private final Semaphore room = new Semaphore(MAX_WAITING);
+    private final Semaphore arrivals = new Semaphore(0);
+    private final WorkLoop loop;
+
+    /** The version at the last look. The loop's thread only. */
+    private long seen = -1;
+
+    EndWatch(TransferEnds ends) {
+        this.ends = ends;
+        this.loop = new WorkLoop("transfer-ends", Duration.ofSeconds(1), Duration.ofSeconds(1), this::step);
+        loop.start();
+    }
+
+    /** A future that says whether it has ended. Empty if too many wait already, or the wallet is stopping. */
+    Optional<CompletableFuture<Boolean>> watch(TransferId id, boolean isPayout, Duration limit) {
+        if (loop.isClosed() || !room.tryAcquire()) {
+            return Optional.empty();
+        }
+        Wait wait = new Wait(id, isPayout, new CompletableFuture<>());
+        waits.add(wait);
+        arrivals.release();
+        if (loop.isClosed()) {
+            wait.over().complete(false);
+        }
+        return Optional.of(wait.over()
+                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(ended -> {
+                    waits.remove(wait);
+                    room.release();
+                    return ended;
+                }));
+    }
+
+    private void step() throws InterruptedException {
+        boolean hasArrivals = arrivals.drainPermits() > 0;
+        if (waits.isEmpty()) {
+            arrivals.acquire();
+            arrivals.release();
+            return;
+        }
+        long start = System.nanoTime();
+        try {
+            long version = ends.version();
+            if (hasArrivals || version != seen) {
+                look(List.copyOf(waits));
+                seen = version;
+            }
+        } catch (DatabaseException e) {
+            seen = -1;
+            LOG.debug("the states of awaited transfers could not be read", e);
+        }
+        long pauseNanos = Math.min(PAUSE_FACTOR * (System.nanoTime() - start), TimeUnit.SECONDS.toNanos(1));
+        TimeUnit.NANOSECONDS.sleep(Math.max(POLL.toNanos(), pauseNanos));
+    }
+
+    private void look(List<Wait> all) {
+        Set<TransferId> ended = ends.endedAmong(all.stream()
+                .filter(wait -> !wait.isPayout())
+                .map(Wait::id)
+                .distinct()
+                .toList());
+        Map<TransferId, Boolean> payouts = new HashMap<>();
+        for (Wait wait : all) {
+            if (wait.isPayout() ? payouts.computeIfAbsent(wait.id(), ends::hasEnded) : ended.contains(wait.id())) {
+                wait.over().complete(true);
+            }
+        }
+    }
+
+    /** Shutdown next waits for running requests. They answer now, with the state that they have reached. */
+    void stop(@Observes ShutdownDelayInitiatedEvent event) {
+        close();
+    }
+
+    @Override
+    @PreDestroy
+    public void close() {
+        loop.close();
+        waits.forEach(wait -> wait.over().complete(false));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.rensa.wallet.api.waiting;
+
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.http.PreferHeader;
+import dev.rensa.wallet.api.view.PayoutPresenter;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.api.view.Views;
+import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferStore;
+import io.quarkus.virtual.threads.VirtualThreads;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jboss.logging.Logger;
+import org.jboss.resteasy.reactive.server.ServerResponseFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Holds back any response that shows one transfer or payout, and then sends its newest state. The framework asks for filters before the database can be opened, so this bean is created at its first use. */
+@ApplicationScoped
+class WaitFilter {
+
+    /** Proxies commonly end a request after a minute. */
+    static final int MAX_SECONDS = 50;
+
+    private static final Pattern SECONDS = Pattern.compile("0*[1-9][0-9]{0,8}");
+    private static final Logger LOG = Logger.getLogger(WaitFilter.class);
+
+    private final EndWatch watch;
+    private final TransferStore transfers;
+    private final Presenter presenter;
+    private final PayoutPresenter payouts;
+    private final ExecutorService threads;
+
+    /** What a response shows, and how to read it again. */
+    private record Subject(TransferId id, boolean isPayout, Supplier<Optional<?>> newest) {}
+
+    WaitFilter(
+            EndWatch watch,
+            TransferStore transfers,
+            Presenter presenter,
+            PayoutPresenter payouts,
+            @VirtualThreads ExecutorService threads) {
+        this.watch = watch;
+        this.transfers = transfers;
+        this.presenter = presenter;
+        this.payouts = payouts;
+        this.threads = threads;
+    }
+
+    @ServerResponseFilter
+    public Uni<Void> hold(ContainerResponseContext response, HttpServerRequest request) {
+        if (!request.headers().contains(PreferHeader.NAME)) {
+            return Uni.createFrom().voidItem();
+        }
+        return PreferHeader.value(request, "wait")
+                .filter(text -> SECONDS.matcher(text).matches())
+                .map(text -> Math.min(Integer.parseInt(text), MAX_SECONDS))
+                .flatMap(seconds -> subject(response.getEntity()).flatMap(it -> hold(it, seconds, response)))
+                .orElseGet(() -> Uni.createFrom().voidItem());
+    }
+
+    private Optional<Uni<Void>> hold(Subject subject, int seconds, ContainerResponseContext response) {
+        return watch.watch(subject.id(), subject.isPayout(), Duration.ofSeconds(seconds))
+                .map(over -> Uni.createFrom()
+                        .completionStage(over.thenApplyAsync(_ -> newest(subject), threads))
+                        .invoke(newest -> newest.ifPresent(view -> {
+                            response.setEntity(view);
+                            response.getHeaders().add(PreferHeader.APPLIED, "wait=" + seconds);
+                        }))
+                        .replaceWithVoid());
+    }
+
+    /** The payment was accepted, so a failure here must not turn the response into an error. */
+    private static Optional<?> newest(Subject subject) {
+        try {
+            return subject.newest().get();
+        } catch (DatabaseException e) {
+            LOG.debug("an awaited transfer could not be read again", e);
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Subject> subject(@Nullable Object entity) {
+        return Optional.ofNullable(
+                switch (entity) {
+                    case Views.TransferView view -> {
+                        TransferId id = new TransferId(view.id());
+                        yield new Subject(
+                                id,
+                                false,
+                                () -> transfers
+                                        .find(id)
+                                        .map(found -> presenter.transfer(found, transfers.history(id))));
+                    }
+                    case Views.PayoutView view ->
+                        new Subject(new TransferId(view.id()), true, () -> payouts.again(view));
+                    case Views.PayoutPage page ->
+                        new Subject(new TransferId(page.payout().id()), true, () -> payouts.again(page));
+                    case null, default -> null;
+                });
+    }
+}

@@ -1,0 +1,98 @@
+package dev.rensa.wallet.api;
+
+import static io.restassured.RestAssured.given;
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.http.ContentType;
+import io.restassured.response.Response;
+import io.restassured.response.ValidatableResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The header {@code Prefer}: waiting for the end of a payment, and strict handling of parameters. */
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class PreferencesApiTest {
+
+    private static final String PAYMENT =
+            "{\"recipient\":\"" + new Address("rns", PublicKey.fromHex("11".repeat(32))) + "\",\"amount\":1}";
+
+    FakeChain chain;
+
+    @BeforeEach
+    void awaitTheNetwork() {
+        patiently().until(() -> when().get("/status").path("ready"));
+    }
+
+    @Test
+    void shouldAnswerWhenAPaymentOrAPayoutIsFinal() {
+        var transfer = CompletableFuture.supplyAsync(() -> post("transfers", "handling=strict, wait=600", PAYMENT));
+        var payout = CompletableFuture.supplyAsync(() -> post("payouts", "wait=40", "{\"lines\":[" + PAYMENT + "]}"));
+
+        patiently().until(() -> {
+            chain.mine();
+            return transfer.isDone() && payout.isDone();
+        });
+
+        accepted(transfer.join()).header("Preference-Applied", "wait=50").body("state", equalTo("final"));
+        accepted(payout.join()).header("Preference-Applied", "wait=40").body("states.final", equalTo(1));
+    }
+
+    @Test
+    void shouldAnswerWithThePresentStateWhenTheTimeIsOver() {
+        String id = accepted(post("transfers", "wait=soon", PAYMENT))
+                .header("Preference-Applied", nullValue())
+                .extract()
+                .path("id");
+        patiently().until(() -> when().get("/transfers/" + id).path("state").equals("submitted"));
+
+        given().header("Prefer", "wait=1")
+                .get("/transfers/" + id)
+                .then()
+                .header("Preference-Applied", "wait=1")
+                .body("state", equalTo("submitted"));
+    }
+
+    @Test
+    void shouldNameIgnoredParametersAndRefuseThemOnRequest() {
+        when().get("/wallets?limit=1&colour=red&色=赤")
+                .then()
+                .statusCode(200)
+                .header("Rensa-Ignored-Parameters", "colour, %E8%89%B2");
+        when().get("/wallets?limit=1").then().header("Rensa-Ignored-Parameters", nullValue());
+        given().header("Prefer", "Handling=\"Strict\"; x")
+                .get("/wallets?limit=1&colour=red")
+                .then()
+                .statusCode(400)
+                .body("detail", containsString("`colour`"));
+    }
+
+    private static Response post(String resource, String prefer, String body) {
+        return given().contentType(ContentType.JSON)
+                .header("Prefer", prefer)
+                .header("Idempotency-Key", resource + prefer.hashCode())
+                .body(body)
+                .post("/wallets/faucet/" + resource);
+    }
+
+    private static ValidatableResponse accepted(Response response) {
+        return response.then().statusCode(202).contentType(ContentType.JSON);
+    }
+
+    private static ConditionFactory patiently() {
+        return Awaitility.await().atMost(Duration.ofMinutes(1));
+    }
+}
