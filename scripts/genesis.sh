@@ -13,6 +13,7 @@ genesis_file() {
 genesis_check() {
     [ -z "$quorum" ] || [ -z "$genesis" ] || fail "--quorum makes a network, --genesis names one: leave one of them out."
     [ -z "$genesis" ] || [ -r "$genesis" ] || fail "The genesis document $genesis cannot be read."
+    [ -z "$rules" ] || [ -n "$quorum" ] || fail "--rules needs --quorum."
     [ -n "$quorum$genesis" ] || return 0
     local chain file validators
     if [ -n "$genesis" ]; then
@@ -28,6 +29,8 @@ genesis_check() {
         cmp -s "$genesis" "$file" || fail "$home holds another network than $genesis. Delete it with ./rensa reset, or set RENSA_HOME to another folder and add --port-offset 100."
     elif [ "$(genesis_validators "$(genesis_folder)" | grep -c .)" != "$quorum" ]; then
         fail "The network in $home has another number of validators. Delete it with ./rensa reset, or leave --quorum out."
+    elif [ -n "$rules" ] && [ "$rules" != "$(genesis_rules "$file")" ]; then
+        fail "The network in $home began with other rules. Delete it with ./rensa reset, or leave --rules out."
     fi
 }
 
@@ -38,7 +41,7 @@ genesis_prepare() {
     [ -n "$quorum$genesis" ] && [ -z "$(genesis_file)" ] || return 0
     if [ -n "$quorum" ]; then
         genesis_run genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests \
-            --interval 500 --directory "$folder" >/dev/null
+            --interval 500 ${rules:+--rules "$rules"} --directory "$folder" >/dev/null
     else
         source=$(dirname "$genesis")
         mkdir -p "$folder"
@@ -54,6 +57,11 @@ genesis_prepare() {
         # Keys that were made just now have never voted.
         [ -z "$quorum" ] || : >"$home/node-$number/first-start"
     done
+}
+
+# The version of the rules at block 0. A document names it only from 2 on.
+genesis_rules() {
+    sed -n 's/^ *"rules" *: *\([0-9]*\).*/\1/p' "$1" | grep . || printf '1\n'
 }
 
 # The validators' keys, one a line.

@@ -55,6 +55,10 @@ maintenance_run() {
 
 # A folder is a backup, anything else a receipt.
 maintenance_verify() {
+    case ${1:-} in
+        '' | -*) ;;
+        *) [ -e "$1" ] || fail "$1 does not exist. Give the file of a receipt, or the folder of a backup." ;;
+    esac
     jdk_use
     if [ ! -d "${1:-}" ]; then
         genesis_run receipt "$@"

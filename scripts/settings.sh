@@ -64,6 +64,7 @@ settings_parse() {
     local option lab_chosen=no
     build=yes
     quorum=
+    rules=
     genesis=
     while [ $# -gt 0 ]; do
         case $1 in
@@ -84,7 +85,7 @@ settings_parse() {
                 set -- "${option%%=*}" "${option#*=}" "$@"
                 continue
                 ;;
-            --nodes | --quorum | --genesis | --node-port | --peer-port | --management-port | --wallet-port | --explorer-port | --port-offset) ;;
+            --nodes | --quorum | --rules | --genesis | --node-port | --peer-port | --management-port | --wallet-port | --explorer-port | --port-offset) ;;
             *) fail "up has no option '$1'. ./rensa help lists them." ;;
         esac
         if [ "$1" = --genesis ]; then
@@ -99,6 +100,10 @@ settings_parse() {
                 quorum=$2
                 [ "$quorum" -ge 1 ] && [ "$quorum" -le "$MAX_NODES" ] || fail "--quorum takes 1 to $MAX_NODES, not $quorum."
                 [ "$nodes" -ge "$quorum" ] || nodes=$quorum
+                ;;
+            --rules)
+                rules=$2
+                [ "$rules" = 1 ] || [ "$rules" = 2 ] || fail "--rules takes 1 or 2, not $rules."
                 ;;
             --port-offset) settings_default_ports "$2" ;;
             *) settings_set "${1#--}" "$2" ;;

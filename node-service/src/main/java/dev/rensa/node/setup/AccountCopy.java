@@ -15,6 +15,11 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.genesis.InvalidGenesisException;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import java.io.IOException;
 import java.net.URI;
@@ -27,11 +32,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The balances of a running network at one height, computed from its blocks.
+ * The balances and assets of a running network at one height, computed from its blocks.
  *
  * @param genesis of that network
+ * @param timeMillis of the last block that counts
  */
-record AccountCopy(Genesis genesis, List<Allocation> allocations) {
+record AccountCopy(Genesis genesis, List<Allocation> allocations, List<HashedEntry> assetEntries, long timeMillis) {
 
     private static final int PAGE_BLOCKS = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -62,7 +68,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
                         reader.bytes("/chain/raw?from=" + next + "&limit=" + Math.min(PAGE_BLOCKS, last - next + 1));
                 next = balances.apply(page, next);
             }
-            return new AccountCopy(genesis, balances.allocations());
+            return new AccountCopy(genesis, balances.allocations(), balances.assetEntries(), balances.timeMillis);
         } catch (JsonProcessingException | InvalidGenesisException | MalformedException e) {
             throw new SetupException(node + " does not respond like a node: " + e.getMessage() + ".");
         }
@@ -102,10 +108,12 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
     private static final class Balances {
         private final Genesis genesis;
         private final StateOverlay state = new StateOverlay(StateKey::absent);
+        private long timeMillis;
 
         Balances(Genesis genesis) {
             this.genesis = genesis;
-            genesis.allocations().forEach(allocation -> state.put(allocation.toState()));
+            this.timeMillis = genesis.timestampMillis();
+            genesis.entries().forEach(state::put);
         }
 
         /** Applies a page; returns the height after its last block. */
@@ -120,6 +128,7 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
                 StateTransition.apply(block, genesis, state).ifPresent(why -> {
                     throw new SetupException("The node sent an invalid block " + block.height() + ": " + why + ".");
                 });
+                timeMillis = block.header().timestampMillis();
                 height++;
             }
             if (height == first) {
@@ -130,14 +139,23 @@ record AccountCopy(Genesis genesis, List<Allocation> allocations) {
 
         List<Allocation> allocations() {
             return state.changed().stream()
-                    // BRIDGE: copies coins only.
                     .filter(AccountState.class::isInstance)
                     .map(AccountState.class::cast)
-                    .map(entry -> switch (entry) {
-                        case AccountState account -> account;
-                    })
                     .filter(account -> !account.balance().isZero())
                     .map(account -> new Allocation(account.key(), account.balance()))
+                    .toList();
+        }
+
+        /** Nonces are not copied. An issuer that has spent its coins could not send without a marker. */
+        List<HashedEntry> assetEntries() {
+            for (StateEntry entry : state.changed()) {
+                if (entry instanceof AssetState asset) {
+                    state.put(new KnownAccount(new KnownAccountKey(asset.issuer()), true));
+                }
+            }
+            return state.changed().stream()
+                    .filter(HashedEntry.class::isInstance)
+                    .map(HashedEntry.class::cast)
                     .toList();
         }
     }

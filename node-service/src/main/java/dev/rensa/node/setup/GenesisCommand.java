@@ -3,6 +3,7 @@ package dev.rensa.node.setup;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
@@ -15,12 +16,14 @@ import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.service.output.Printable;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +52,9 @@ final class GenesisCommand implements Callable<Integer> {
     private static final int OWNER_WORDS = 24;
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
+    /** Validators vote for no block that is further ahead of their clocks. */
+    private static final Duration LONGEST_LEAD = Duration.ofMinutes(1);
+
     /** Options that say who owns the coins. */
     private static final List<String> OWNERS = List.of("--owner", "--accounts-of", "--for-tests");
 
@@ -70,7 +76,8 @@ final class GenesisCommand implements Callable<Integer> {
 
     @Option(
             names = "--minimum-fee",
-            description = "least fee of a transaction in coins; it can never be changed (default: ${DEFAULT-VALUE})")
+            description = "least fee of a transaction in coins; it can never be changed. Above 0, holders of points "
+                    + "need coins to spend them (default: ${DEFAULT-VALUE})")
     private String minimumFee = "0";
 
     @Option(
@@ -101,8 +108,14 @@ final class GenesisCommand implements Callable<Integer> {
     private long heartbeatSeconds = 60;
 
     @Option(
+            names = "--rules",
+            description =
+                    "version of the rules: 2 has assets; 1 lets nodes of older releases join (default: ${DEFAULT-VALUE})")
+    private int rules = RulesVersion.NEWEST;
+
+    @Option(
             names = "--accounts-of",
-            description = "URL of a node: every account of its network gets its balance there, instead of --supply")
+            description = "URL of a node: copies the balances and assets of its network, instead of --supply")
     private @Nullable URI accountsOf;
 
     @Option(names = "--at", description = "with --accounts-of: the height of that network (default: its newest block)")
@@ -130,6 +143,9 @@ final class GenesisCommand implements Callable<Integer> {
     public Integer call() {
         refuseIgnoredOptions();
         checkTimes();
+        if (!RulesVersion.isKnown(rules)) {
+            throw new SetupException("--rules must be 1 to " + RulesVersion.NEWEST + ", not " + rules + ".");
+        }
         NetworkFolder folder = new NetworkFolder(directory);
         Optional<InstallationSecrets> secrets = isGiven("--validator-key") ? Optional.empty() : Optional.of(newKeys());
         List<PublicKey> keys =
@@ -160,8 +176,20 @@ final class GenesisCommand implements Callable<Integer> {
                 "supply        " + total.toCoins() + " " + genesis.coinSymbol() + "; no more can be created",
                 "owned by      " + owners,
                 "minimum fee   " + genesis.minimumFee().toCoins() + " " + genesis.coinSymbol(),
+                "rules         " + rules + ": " + assetSummary(genesis),
                 "blocks        at least " + intervalMillis + " ms apart, and every " + heartbeatSeconds
                         + " s without transactions");
+    }
+
+    private static String assetSummary(Genesis genesis) {
+        if (genesis.firstRules() < RulesVersion.ASSETS) {
+            return "no assets until all validators are armed for rules 2";
+        }
+        long copied = genesis.assetEntries().stream()
+                .filter(AssetState.class::isInstance)
+                .count();
+        return "with assets" + (copied == 0 ? "" : " (" + copied + " copied)") + "; their holders need "
+                + (genesis.minimumFee().isZero() ? "no coins" : "coins for the minimum fee");
     }
 
     private void refuseIgnoredOptions() {
@@ -225,7 +253,7 @@ final class GenesisCommand implements Callable<Integer> {
                     name,
                     prefix,
                     coin,
-                    clock.millis(),
+                    copy.map(this::startAfter).orElseGet(clock::millis),
                     QuorumRules.TARGET,
                     QuorumRules.TARGET,
                     Retargeting.NONE,
@@ -240,10 +268,28 @@ final class GenesisCommand implements Callable<Integer> {
                             .orElseGet(() -> List.of(new Allocation(owner(prefix, words), all()))),
                     Optional.of(new QuorumRules(
                             new Validators(keys),
-                            Duration.ofSeconds(heartbeatSeconds).toMillis())));
+                            Duration.ofSeconds(heartbeatSeconds).toMillis(),
+                            rules)),
+                    copy.map(AccountCopy::assetEntries).orElse(List.of()));
         } catch (InvalidGenesisException e) {
             throw new SetupException("The network is invalid: " + e.getMessage() + ".");
         }
+    }
+
+    /** Ledger time must not go back, or expired lots would be valid again. */
+    private long startAfter(AccountCopy copy) {
+        long now = clock.millis();
+        if (copy.assetEntries().isEmpty()) {
+            return now;
+        }
+        if (rules < RulesVersion.ASSETS) {
+            throw new SetupException("That network has assets, which --rules " + rules + " would lose: leave it out.");
+        }
+        if (copy.timeMillis() - now > LONGEST_LEAD.toMillis()) {
+            throw new SetupException("That network's time is " + Instant.ofEpochMilli(copy.timeMillis())
+                    + ", ahead of this machine's clock. Correct the clock, or copy an earlier block with --at.");
+        }
+        return Math.max(now, copy.timeMillis());
     }
 
     private PublicKey owner(String prefix, Optional<Mnemonic> words) {

@@ -114,7 +114,8 @@ final class NetworkFolder {
             genesis:
               networkHash: "%s"
             """.formatted(hash) + source;
-        if (genesis.allocations().size() <= ACCOUNTS_IN_DEFAULT_MEMORY) {
+        // An entry of an asset takes twice the text of an account.
+        if (genesis.allocations().size() + 2 * genesis.assetEntries().size() <= ACCOUNTS_IN_DEFAULT_MEMORY) {
             return values + ofSecrets.orElse("");
         }
         return values + ofSecrets.orElse("wallet:\n") + MORE_MEMORY + "explorer:\n" + MORE_MEMORY;

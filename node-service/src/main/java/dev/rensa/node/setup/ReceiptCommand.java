@@ -1,7 +1,6 @@
 package dev.rensa.node.setup;
 
 import dev.rensa.node.quorum.finality.TrustedBlock;
-import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -12,14 +11,12 @@ import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.InvalidReceiptException;
 import dev.rensa.protocol.receipt.Receipt;
-import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.output.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "receipt",
         description =
-                "Verifies that a payment is final. It needs no node and no network. The exit status is 0 only for a"
+                "Verifies that a payment or a statement is final. It needs no node and no network. The exit status is 0 only for a"
                         + " valid receipt.",
         sortOptions = false,
         usageHelpAutoWidth = true)
@@ -98,8 +95,11 @@ final class ReceiptCommand implements Callable<Integer> {
                         + receipt.transaction().id() + ".");
                 return INVALID;
             }
-            describe(receipt.transaction(), block, genesis, out);
+            new ReceiptText(receipt, genesis).lines().forEach(out::println);
             describeSigners(receipt, genesis, out);
+            if (ReceiptText.certifies(receipt)) {
+                out.println("This proves the figures of the ledger. It does not prove that money backs them.");
+            }
             if (restored.stream()
                     .anyMatch(restore -> receipt.headers().getLast().height() < restore.height())) {
                 out.println("--restored cannot check a block below the restored one. To exclude a second ledger of the"
@@ -116,20 +116,6 @@ final class ReceiptCommand implements Callable<Integer> {
 
     private static boolean excludes(TrustedBlock restore, Receipt receipt) {
         return receipt.headers().stream().anyMatch(header -> restore.excludes(header.height(), header.hash()));
-    }
-
-    private static void describe(Transaction transaction, BlockHeader block, Genesis genesis, PrintWriter out) {
-        out.println("The receipt is valid. This payment is final:");
-        out.println("  network      " + Printable.line(genesis.name()));
-        out.println("  amount       " + transaction.amount().toCoins() + " " + genesis.coinSymbol());
-        out.println("  from         " + new Address(genesis.addressPrefix(), transaction.sender()));
-        out.println("  to           " + new Address(genesis.addressPrefix(), transaction.recipient()));
-        if (!transaction.memo().isEmpty()) {
-            out.println("  memo         " + Printable.quoted(transaction.memo()));
-        }
-        out.println("  transaction  " + transaction.id());
-        out.println(
-                "  block        " + block.height() + ", proposed at " + Instant.ofEpochMilli(block.timestampMillis()));
     }
 
     private void describeSigners(Receipt receipt, Genesis genesis, PrintWriter out) {

@@ -145,6 +145,12 @@ public record AssetDefinition(
         return AssetId.of(Sha256.taggedHash("rensa/asset", toBytes()));
     }
 
+    /** Whether its symbol names the coin or its unit. Only ASCII letters change case, in every version of Unicode. */
+    public boolean namesCoin(String coinSymbol) {
+        return symbol.equals("MON")
+                || (coinSymbol.chars().allMatch(c -> c < 0x80) && symbol.equalsIgnoreCase(coinSymbol));
+    }
+
     public boolean is(AssetFlag flag) {
         return flags.contains(flag);
     }
@@ -175,15 +181,16 @@ public record AssetDefinition(
      * @throws MalformedException if it is negative, has too many decimals, or exceeds 2⁶³ − 1 units
      */
     public long toUnits(BigDecimal quantity) {
+        // The range comes first: removing the zeros of a number with a huge exponent overflows its scale.
+        if (quantity.signum() < 0 || quantity.compareTo(BigDecimal.valueOf(Long.MAX_VALUE, decimals)) > 0) {
+            throw new MalformedException(
+                    RejectionReason.AMOUNT_OUT_OF_RANGE, "an amount must be between 0 and " + format(Long.MAX_VALUE));
+        }
         BigDecimal plain = quantity.stripTrailingZeros();
         if (plain.scale() > decimals) {
             throw new MalformedException(
                     RejectionReason.TOO_MANY_DECIMALS,
                     symbol + (decimals == 0 ? " has no decimals" : " has at most " + decimals + " decimals"));
-        }
-        if (plain.signum() < 0 || plain.compareTo(BigDecimal.valueOf(Long.MAX_VALUE, decimals)) > 0) {
-            throw new MalformedException(
-                    RejectionReason.AMOUNT_OUT_OF_RANGE, "an amount must be between 0 and " + format(Long.MAX_VALUE));
         }
         return plain.movePointRight(decimals).longValueExact();
     }

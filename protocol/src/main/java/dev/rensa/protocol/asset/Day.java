@@ -20,6 +20,9 @@ public record Day(int number) implements Comparable<Day> {
     /** Width in bytes. */
     public static final int BYTES = Integer.BYTES;
 
+    /** Twenty years: how many days a last day may lie ahead. It limits the distinct future last days of an asset. */
+    public static final int MAX_AHEAD = 7_305;
+
     /** 9999-12-31. */
     public static final Day LAST = new Day(LAST_NUMBER);
 

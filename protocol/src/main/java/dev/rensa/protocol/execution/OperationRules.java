@@ -34,8 +34,8 @@ import java.util.Optional;
 /** Applies one operation of a sender (docs/protocol-assets.md). The caller rolls back after a rejection. */
 public final class OperationRules {
 
-    /** Twenty years. It limits the distinct future last days of an asset. */
-    public static final int MAX_DAYS_AHEAD = 7_305;
+    /** See {@link Day#MAX_AHEAD}. */
+    public static final int MAX_DAYS_AHEAD = Day.MAX_AHEAD;
 
     /** The fee that each definition in a transaction requires. */
     public static final Amount DEFINITION_FEE = Amount.ofCoins(1);
@@ -75,19 +75,13 @@ public final class OperationRules {
             return reject(RejectionReason.NOT_ISSUER, "the definition of " + symbol + " names another creator");
         }
         SymbolKey key = new SymbolKey(symbol);
-        if (isCoinSymbol(symbol, context.coinSymbol()) || !state.entry(key).isEmpty()) {
+        if (definition.namesCoin(context.coinSymbol()) || !state.entry(key).isEmpty()) {
             return reject(RejectionReason.SYMBOL_TAKEN, "the symbol " + symbol + " is taken; choose another one");
         }
         AssetState asset = AssetState.of(definition);
         state.put(asset);
         state.put(new SymbolState(key, asset.id()));
         return Optional.empty();
-    }
-
-    /** Whether a symbol names the coin or its unit. Only ASCII letters change case, in every version of Unicode. */
-    public static boolean isCoinSymbol(String symbol, String coinSymbol) {
-        return symbol.equals("MON")
-                || (coinSymbol.chars().allMatch(c -> c < 0x80) && symbol.equalsIgnoreCase(coinSymbol));
     }
 
     private Optional<Rejection> apply(AssetOperation operation) {
@@ -246,7 +240,7 @@ public final class OperationRules {
         return Optional.empty();
     }
 
-    /** R-A12: the lot need not exist. A stranger could otherwise make the holder's transaction fail by clearing first. */
+    /** R-A12: the lot need not exist. A stranger could otherwise fail the holder's transaction by clearing first. */
     private Optional<Rejection> clear(Clear clear) {
         state.put(new LotKey(clear.holder(), asset.id(), clear.lastDay()).absent());
         return requireOver(clear.lastDay());

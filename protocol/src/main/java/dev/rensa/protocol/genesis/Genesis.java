@@ -10,8 +10,11 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.work.CompactTarget;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +40,7 @@ import java.util.Optional;
  * @param minimumFee minimum fee of a transaction
  * @param allocations initial balances, one per account, in the order of their keys
  * @param quorum the validators' rules; empty if blocks are mined
+ * @param assetEntries initial assets with their lots, standings and calendars, in the order of their keys
  */
 public record Genesis(
         String name,
@@ -54,10 +58,14 @@ public record Genesis(
         int maxBlockBytes,
         Amount minimumFee,
         List<Allocation> allocations,
-        Optional<QuorumRules> quorum) {
+        Optional<QuorumRules> quorum,
+        List<HashedEntry> assetEntries) {
 
     /** Maximum number of allocations a genesis may have. */
     public static final int MAX_ALLOCATIONS = 1_000_000;
+
+    /** Maximum number of entries of assets. Every service holds the genesis in memory. */
+    public static final int MAX_ASSET_ENTRIES = 1_000_000;
 
     private static final int WORK_VERSION = 1;
     private static final int QUORUM_VERSION = 2;
@@ -88,6 +96,46 @@ public record Genesis(
                 allocations);
         quorum.ifPresent(new GenesisRules.OfQuorum(
                 easiestTarget, initialTarget, retargeting, spacingMillis, checkpointInterval)::check);
+        int rules = quorum.map(QuorumRules::rules).orElse(RulesVersion.COIN);
+        assetEntries = GenesisAssets.checked(assetEntries, rules, timestampMillis, coinSymbol);
+    }
+
+    /** A network that begins without assets. */
+    public Genesis(
+            String name,
+            String addressPrefix,
+            String coinSymbol,
+            long timestampMillis,
+            CompactTarget easiestTarget,
+            CompactTarget initialTarget,
+            Retargeting retargeting,
+            long spacingMillis,
+            long halfLifeMillis,
+            Amount subsidy,
+            long halvingInterval,
+            long checkpointInterval,
+            int maxBlockBytes,
+            Amount minimumFee,
+            List<Allocation> allocations,
+            Optional<QuorumRules> quorum) {
+        this(
+                name,
+                addressPrefix,
+                coinSymbol,
+                timestampMillis,
+                easiestTarget,
+                initialTarget,
+                retargeting,
+                spacingMillis,
+                halfLifeMillis,
+                subsidy,
+                halvingInterval,
+                checkpointInterval,
+                maxBlockBytes,
+                minimumFee,
+                allocations,
+                quorum,
+                List.of());
     }
 
     /** A network whose blocks are mined. */
@@ -128,6 +176,11 @@ public record Genesis(
 
     /** The same rules with other initial balances. */
     public Genesis withAllocations(List<Allocation> others) {
+        return withState(others, assetEntries);
+    }
+
+    /** The same rules with other initial balances and assets. */
+    public Genesis withState(List<Allocation> others, List<HashedEntry> entries) {
         return new Genesis(
                 name,
                 addressPrefix,
@@ -144,7 +197,25 @@ public record Genesis(
                 maxBlockBytes,
                 minimumFee,
                 others,
-                quorum);
+                quorum,
+                entries);
+    }
+
+    /** The state after block 0: the accounts, then the entries of assets. The list is a view and needs no memory. */
+    public List<StateEntry> entries() {
+        return new AbstractList<>() {
+            @Override
+            public StateEntry get(int index) {
+                return index < allocations.size()
+                        ? allocations.get(index).toState()
+                        : assetEntries.get(index - allocations.size());
+            }
+
+            @Override
+            public int size() {
+                return allocations.size() + assetEntries.size();
+            }
+        };
     }
 
     /** Whether an account has an initial balance. */
@@ -228,7 +299,7 @@ public record Genesis(
         quorum.ifPresent(rules -> writer.writeList(rules.validators().keys(), ByteWriter::writeFixed)
                 .writeU63(rules.heartbeatMillis()));
         if (encodingVersion() == ASSETS_VERSION) {
-            writer.writeU31(firstRules());
+            writer.writeU31(firstRules()).writeList(assetEntries, (w, entry) -> entry.write(w));
         }
         return writer.toBytes();
     }

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.address.InvalidAddressException;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.work.CompactTarget;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,11 +18,13 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * A genesis in editable form: JSON with addresses instead of keys, targets as eight hexadecimal digits of the compact
  * form, amounts as integers of mon. Missing and unknown fields are rejected, so that a typing error cannot create a
  * different network.
+ *
+ * @param assetEntries state entries of assets in hexadecimal digits; absent if the network begins without assets
  */
 public record GenesisDocument(
         String name,
@@ -45,7 +52,8 @@ public record GenesisDocument(
         int maxBlockBytes,
         long minimumFee,
         List<AddressAllocation> allocations,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable QuorumDocument quorum) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable QuorumDocument quorum,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> assetEntries) {
 
     /** How far ahead of the clock a network may begin: enough to prepare its start. */
     public static final Duration MAX_AHEAD = Duration.ofDays(7);
@@ -122,7 +130,11 @@ public record GenesisDocument(
                 genesis.checkpointInterval(),
                 genesis.maxBlockBytes(),
                 genesis.minimumFee().mon(),
-                new AllocationsView(genesis),
+                new EncodedList<>(
+                        genesis.allocations(),
+                        allocation -> new AddressAllocation(
+                                new Address(genesis.addressPrefix(), allocation.account()).toString(),
+                                allocation.amount().mon())),
                 genesis.quorum()
                         .map(rules -> new QuorumDocument(
                                 rules.validators().keys().stream()
@@ -130,28 +142,31 @@ public record GenesisDocument(
                                         .toList(),
                                 rules.heartbeatMillis(),
                                 rules.rules() == RulesVersion.COIN ? null : rules.rules()))
-                        .orElse(null));
+                        .orElse(null),
+                genesis.assetEntries().isEmpty()
+                        ? null
+                        : new EncodedList<>(
+                                genesis.assetEntries(), entry -> HexFormat.of().formatHex(entry.toBytes())));
     }
 
-    /** Encodes each address when it is read. A copy of a million would cost every request for the genesis 130 MB. */
-    private static final class AllocationsView extends AbstractList<AddressAllocation> {
-        private final Genesis genesis;
+    /** Encodes each element when it is read. A copy of a million would cost every request for the genesis 130 MB. */
+    private static final class EncodedList<T, E> extends AbstractList<E> {
+        private final List<T> source;
+        private final Function<T, E> encoder;
 
-        AllocationsView(Genesis genesis) {
-            this.genesis = genesis;
+        EncodedList(List<T> source, Function<T, E> encoder) {
+            this.source = source;
+            this.encoder = encoder;
         }
 
         @Override
-        public AddressAllocation get(int index) {
-            Allocation allocation = genesis.allocations().get(index);
-            return new AddressAllocation(
-                    new Address(genesis.addressPrefix(), allocation.account()).toString(),
-                    allocation.amount().mon());
+        public E get(int index) {
+            return encoder.apply(source.get(index));
         }
 
         @Override
         public int size() {
-            return genesis.allocations().size();
+            return source.size();
         }
     }
 
@@ -182,7 +197,23 @@ public record GenesisDocument(
                 maxBlockBytes,
                 value("minimumFee", () -> Amount.ofMon(minimumFee)),
                 toAllocations(),
-                Optional.ofNullable(quorum).map(GenesisDocument::toRules));
+                Optional.ofNullable(quorum).map(GenesisDocument::toRules),
+                toEntries());
+    }
+
+    private List<HashedEntry> toEntries() {
+        List<HashedEntry> entries = new ArrayList<>();
+        for (String hex : Objects.requireNonNullElse(assetEntries, List.<String>of())) {
+            entries.add(value("assetEntries/" + entries.size(), () -> toEntry(hex)));
+        }
+        return entries;
+    }
+
+    private static HashedEntry toEntry(@Nullable String hex) {
+        if (hex == null) {
+            throw new IllegalArgumentException("an entry is null");
+        }
+        return ByteReader.decodeAll(HexFormat.of().parseHex(hex), HashedEntry::read);
     }
 
     private static QuorumRules toRules(QuorumDocument quorum) {
@@ -244,7 +275,7 @@ public record GenesisDocument(
     private static <T> T value(String path, Supplier<T> reading) {
         try {
             return reading.get();
-        } catch (IllegalArgumentException | ArithmeticException | InvalidAddressException e) {
+        } catch (IllegalArgumentException | ArithmeticException | InvalidAddressException | MalformedException e) {
             String name = path.replaceAll("/([0-9]+)", "[$1]").replace('/', '.');
             throw new InvalidGenesisException("/" + path, "`" + name + "`: " + e.getMessage());
         }

@@ -18,7 +18,7 @@ final class GenesisFields {
     private static final Set<String> ALLOCATION = namesOf(AddressAllocation.class);
     private static final Set<String> QUORUM = namesOf(QuorumDocument.class);
 
-    private static final Set<String> OPTIONAL = Set.of("quorum", "rules");
+    private static final Set<String> OPTIONAL = Set.of("quorum", "rules", "assetEntries");
 
     private GenesisFields() {}
 

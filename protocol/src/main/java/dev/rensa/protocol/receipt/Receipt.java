@@ -1,6 +1,9 @@
 package dev.rensa.protocol.receipt;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -13,19 +16,23 @@ import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Proof that a payment is final.
+ * Proof that a transaction is final.
  *
  * @param path from the transaction's id to the root in the first header
  * @param headers of the transaction's block and of those after it, up to the one that the certificate is for
  * @param changes of the validators before the transaction's block
+ * @param definitions of the assets that the transaction names, in the order of their first mention
  */
 public record Receipt(
         BlockHash networkHash,
@@ -33,7 +40,8 @@ public record Receipt(
         MerklePath path,
         List<BlockHeader> headers,
         Certificate certificate,
-        List<Change> changes) {
+        List<Change> changes,
+        List<AssetDefinition> definitions) {
 
     private static final HexFormat HEX = HexFormat.of();
 
@@ -43,12 +51,30 @@ public record Receipt(
     public Receipt {
         headers = List.copyOf(headers);
         changes = List.copyOf(changes);
+        definitions = List.copyOf(definitions);
+    }
+
+    /** The receipt of a transaction that names no asset. */
+    public Receipt(
+            BlockHash networkHash,
+            Transaction transaction,
+            MerklePath path,
+            List<BlockHeader> headers,
+            Certificate certificate,
+            List<Change> changes) {
+        this(networkHash, transaction, path, headers, certificate, changes, List.of());
+    }
+
+    /** The assets whose definitions the receipt of a transaction contains. */
+    public static List<AssetId> assetsOf(Transaction transaction) {
+        return transaction instanceof AssetTransaction assets ? assets.assets() : List.of();
     }
 
     /** The receipt as nodes give it out. */
     public ReceiptDocument toDocument() {
+        boolean isCoin = transaction instanceof CoinTransaction;
         return new ReceiptDocument(
-                ReceiptDocument.VERSION,
+                isCoin ? ReceiptDocument.COIN_VERSION : ReceiptDocument.ASSET_VERSION,
                 networkHash.toHex(),
                 HEX.formatHex(transaction.toBytes()),
                 path.steps().stream()
@@ -61,7 +87,12 @@ public record Receipt(
                         .map(change -> new ReceiptDocument.ChangeDocument(
                                 HEX.formatHex(change.header().toBytes()),
                                 HEX.formatHex(change.certificate().toBytes())))
-                        .toList());
+                        .toList(),
+                isCoin
+                        ? null
+                        : definitions.stream()
+                                .map(it -> HEX.formatHex(it.toBytes()))
+                                .toList());
     }
 
     /**
@@ -72,9 +103,9 @@ public record Receipt(
     public static Receipt parse(String json) throws InvalidReceiptException {
         ReceiptDocument document = ReceiptDocument.parse(json);
         Receipt receipt = decode(document);
-        if (!receipt.toDocument().equals(document)) {
-            throw new InvalidReceiptException("its hexadecimal digits are not in canonical form");
-        }
+        ReceiptDocument canonical = receipt.toDocument();
+        require(canonical.receipt() == document.receipt(), "its version is not that of its transaction");
+        require(canonical.equals(document), "its hexadecimal digits are not in canonical form");
         return receipt;
     }
 
@@ -92,6 +123,9 @@ public record Receipt(
                             .map(change -> new Change(
                                     BlockHeader.decode(HEX.parseHex(change.header())),
                                     decode(change.certificate(), Certificate::read)))
+                            .toList(),
+                    Objects.requireNonNullElse(document.definitions(), List.<String>of()).stream()
+                            .map(definition -> decode(definition, AssetDefinition::read))
                             .toList());
         } catch (IllegalArgumentException | MalformedException e) {
             throw new InvalidReceiptException("a part of it cannot be read: " + e.getMessage());
@@ -129,6 +163,7 @@ public record Receipt(
         for (int i = 1; i < headers.size(); i++) {
             require(headers.get(i).parent().equals(headers.get(i - 1).hash()), "its headers do not follow each other");
         }
+        verifyAssets();
         Validators validators = rules.validators();
         long epoch = 0;
         for (Change change : changes) {
@@ -145,6 +180,25 @@ public record Receipt(
         }
         requireFinal(certificate, headers.getLast(), validators, epoch, network);
         return headers.getFirst();
+    }
+
+    private void verifyAssets() throws InvalidReceiptException {
+        require(
+                transaction instanceof CoinTransaction || headers.getFirst().version() >= RulesVersion.ASSETS,
+                "the rules of its block have no assets");
+        require(
+                definitions.stream().map(AssetDefinition::id).toList().equals(assetsOf(transaction)),
+                "its definitions are not those of the transaction's assets");
+    }
+
+    /** The definition of an asset that the transaction names. Call it after {@link #verify}. */
+    public AssetDefinition definition(AssetId asset) {
+        return definitions.get(assetsOf(transaction).indexOf(asset));
+    }
+
+    /** The statements that the transaction proves. Call it after {@link #verify}. */
+    public List<CertifiedPeriod> periods() {
+        return transaction instanceof AssetTransaction assets ? CertifiedPeriod.of(assets) : List.of();
     }
 
     /** The validators that signed the certificate, by the genesis and the changes. Call it after {@link #verify}. */

@@ -1,5 +1,6 @@
 package dev.rensa.protocol.receipt;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -7,11 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A receipt as JSON. All bytes are lower-case hexadecimal digits.
  *
- * @param receipt version of the form, {@value #VERSION}
+ * @param receipt version of the form, which is that of the transaction
  * @param networkHash block 0's hash
  * @param transaction its canonical bytes
  * @param path from the transaction to the root in its block's header: {@code <} or {@code >} for a sibling on the left
@@ -19,6 +22,7 @@ import java.util.List;
  * @param headers of the transaction's block and of those after it, up to the one that has the certificate
  * @param certificate that the last of these blocks is final
  * @param changes of the validators before the transaction's block, in their order
+ * @param definitions of the assets that the transaction names, in the order of their first mention; only in version 2
  */
 public record ReceiptDocument(
         int receipt,
@@ -27,14 +31,16 @@ public record ReceiptDocument(
         List<String> path,
         List<String> headers,
         String certificate,
-        List<ChangeDocument> changes) {
+        List<ChangeDocument> changes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> definitions) {
 
-    /** The only version so far. */
-    public static final int VERSION = 1;
+    /** The version for payments of coins. */
+    public static final int COIN_VERSION = 1;
+
+    /** The version for transactions of version 2. It adds the definitions. */
+    public static final int ASSET_VERSION = 2;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -45,12 +51,21 @@ public record ReceiptDocument(
      * @param header of the block that made it; the field for the state root names the key that was added or removed
      * @param certificate that this block is final, by the validators before the change
      */
-    public record ChangeDocument(String header, String certificate) {}
+    public record ChangeDocument(String header, String certificate) {
+        public ChangeDocument {
+            Objects.requireNonNull(header);
+            Objects.requireNonNull(certificate);
+        }
+    }
 
     public ReceiptDocument {
+        Objects.requireNonNull(networkHash);
+        Objects.requireNonNull(transaction);
+        Objects.requireNonNull(certificate);
         path = List.copyOf(path);
         headers = List.copyOf(headers);
         changes = List.copyOf(changes);
+        definitions = definitions == null ? null : List.copyOf(definitions);
     }
 
     /** The receipt as nodes write it. */
@@ -77,8 +92,11 @@ public record ReceiptDocument(
         } catch (JsonProcessingException | NullPointerException | IllegalArgumentException e) {
             throw new InvalidReceiptException("it is not the JSON of a receipt");
         }
-        if (document == null || document.receipt() != VERSION) {
-            throw new InvalidReceiptException("only version " + VERSION + " of receipts is supported");
+        if (document == null || (document.receipt() != COIN_VERSION && document.receipt() != ASSET_VERSION)) {
+            throw new InvalidReceiptException("only versions 1 and 2 of receipts are supported");
+        }
+        if ((document.definitions() != null) != (document.receipt() == ASSET_VERSION)) {
+            throw new InvalidReceiptException("version 2 must have the field definitions, and version 1 must not");
         }
         if (!JSON.valueToTree(document).equals(tree)) {
             throw new InvalidReceiptException("one of its fields has the wrong type");

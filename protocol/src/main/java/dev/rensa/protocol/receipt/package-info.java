@@ -7,6 +7,8 @@
 /// **The genesis document cannot expose former validators.** Their keys can sign a receipt of their own epoch at any
 /// later time. A verifier who doubts them names a recent epoch or a block that it trusts.
 ///
+/// **An asset's id is the hash of its definition.** A receipt can therefore show symbol and decimals without a state.
+///
 /// **A receipt has no field that is not verified.** Tools may format its JSON, but an additional or repeated field
 /// makes it invalid. Its apparent content therefore cannot be changed.
 @NullMarked

@@ -3,6 +3,8 @@ package dev.rensa.node.quorum.finality;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.protocol.api.route.QuorumApi;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -13,6 +15,7 @@ import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -168,6 +171,15 @@ public final class FinalityReader {
             certificate = consensus.certificate(last);
         }
         List<Transaction> transactions = block.transactions();
+        List<AssetId> assets = Receipt.assetsOf(transactions.get(index));
+        List<AssetDefinition> definitions = assets.stream()
+                .flatMap(id -> chain.asset(id).stream())
+                .map(AssetState::definition)
+                .toList();
+        if (definitions.size() < assets.size()) {
+            // An asset is never deleted, so the state is being imported.
+            return Optional.empty();
+        }
         return certificate.flatMap(proof -> changesBelow(block.height())
                 .map(changes -> new Receipt(
                         chain.networkHash(),
@@ -180,7 +192,8 @@ public final class FinalityReader {
                                 .sides(),
                         headers,
                         proof,
-                        changes)));
+                        changes,
+                        definitions)));
     }
 
     private Optional<List<Receipt.Change>> changesBelow(long height) {

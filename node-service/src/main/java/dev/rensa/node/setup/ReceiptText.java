@@ -1,0 +1,144 @@
+package dev.rensa.node.setup;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.receipt.CertifiedPeriod;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Certify;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.output.Printable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** What a valid receipt proves, as lines for a terminal. Names and memos are a stranger's text, so they are escaped. */
+record ReceiptText(Receipt receipt, Genesis genesis) {
+
+    /** Whether the receipt states totals of an asset. */
+    static boolean certifies(Receipt receipt) {
+        return receipt.transaction() instanceof AssetTransaction assets
+                && assets.operations().stream().anyMatch(Certify.class::isInstance);
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        Transaction transaction = receipt.transaction();
+        lines.add("The receipt is valid. This " + (transaction instanceof CoinTransaction ? "payment" : "transaction")
+                + " is final:");
+        lines.add(row("network", Printable.line(genesis.name())));
+        switch (transaction) {
+            case CoinTransaction payment -> addPayment(payment, lines);
+            case AssetTransaction assets -> addOperations(assets, lines);
+        }
+        BlockHeader block = receipt.headers().getFirst();
+        lines.add(row("transaction", transaction.id().toString()));
+        lines.add(row("block", block.height() + ", proposed at " + Instant.ofEpochMilli(block.timestampMillis())));
+        return lines;
+    }
+
+    private void addPayment(CoinTransaction payment, List<String> lines) {
+        lines.add(row("amount", payment.amount().toCoins() + " " + Printable.line(genesis.coinSymbol())));
+        lines.add(row("from", address(payment.sender())));
+        lines.add(row("to", address(payment.recipient())));
+        if (!payment.memo().isEmpty()) {
+            lines.add(row("memo", Printable.quoted(payment.memo())));
+        }
+    }
+
+    private void addOperations(AssetTransaction transaction, List<String> lines) {
+        lines.add(row("from", address(transaction.sender())));
+        for (AssetDefinition asset : receipt.definitions()) {
+            lines.add(row(
+                    "asset",
+                    asset.symbol() + " " + Printable.quoted(asset.name()) + ", id "
+                            + asset.id().toHex()));
+        }
+        if (transaction.operations().isEmpty()) {
+            lines.add(row("operations", "none"));
+        }
+        for (AssetOperation operation : transaction.operations()) {
+            lines.add(row(operation.kind().code(), describe(operation, receipt.definition(operation.asset()))));
+            if (!operation.memo().isEmpty()) {
+                lines.add(row("  memo", Printable.quoted(operation.memo())));
+            }
+        }
+        receipt.periods().forEach(period -> addStatement(period, lines));
+    }
+
+    private String describe(AssetOperation operation, AssetDefinition asset) {
+        return switch (operation) {
+            case Define _ -> properties(asset);
+            case Issue it -> movement(it, asset, " to " + address(it.recipient()));
+            case Send it -> movement(it, asset, " to " + address(it.recipient()));
+            case Redeem it -> movement(it, asset, " at " + address(it.shop()));
+            case Reclaim it -> movement(it, asset, " from " + address(it.holder()) + " to " + address(it.recipient()));
+            case SetStanding it -> address(it.account()) + " for " + asset.symbol();
+            case HandOver it -> asset.symbol() + " to " + address(it.issuer());
+            case Clear it -> "expired " + asset.symbol() + " of " + address(it.holder()) + ", last day " + it.lastDay();
+            case Certify it ->
+                "up to the end of " + it.day() + ": " + asset.format(it.totals().issued()) + " issued, "
+                        + asset.toQuantity(it.totals().redeemed()) + " redeemed, "
+                        + asset.toQuantity(it.totals().expired()) + " expired, "
+                        + asset.toQuantity(it.totals().outstanding()) + " outstanding";
+        };
+    }
+
+    private static String movement(Movement movement, AssetDefinition asset, String accounts) {
+        Day lastDay = movement.lastDay();
+        return asset.format(movement.amount())
+                + accounts
+                + (lastDay.isNever() ? ", no last day" : ", last day " + lastDay);
+    }
+
+    private static String properties(AssetDefinition asset) {
+        List<String> parts = new ArrayList<>(List.of(asset.symbol(), asset.decimals() + " decimals", days(asset)));
+        if (asset.cap() != 0) {
+            parts.add("cap " + asset.format(asset.cap()));
+        }
+        asset.flags().stream()
+                .sorted()
+                .forEach(flag -> parts.add(flag.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
+        return String.join(", ", parts);
+    }
+
+    private void addStatement(CertifiedPeriod period, List<String> lines) {
+        AssetDefinition asset = receipt.definition(period.asset());
+        lines.add(row(
+                "statement", asset.symbol() + " from " + period.first() + " to " + period.last() + ", " + days(asset)));
+        lines.add(row("  opening", asset.format(period.opening()) + " outstanding"));
+        lines.add(row("  issued", asset.format(period.issued())));
+        lines.add(row("  redeemed", asset.format(period.redeemed())));
+        lines.add(row("  expired", asset.format(period.expired())));
+        lines.add(row("  closing", asset.format(period.closing()) + " outstanding"));
+    }
+
+    private static String days(AssetDefinition asset) {
+        return "days in UTC"
+                + (asset.utcOffsetMinutes() == 0 ? "" : asset.offset().toString());
+    }
+
+    private String address(PublicKey key) {
+        return new Address(genesis.addressPrefix(), key).toString();
+    }
+
+    private static String row(String label, String text) {
+        return "  %-13s%s".formatted(label, text);
+    }
+}
