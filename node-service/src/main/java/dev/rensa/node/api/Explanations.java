@@ -15,6 +15,8 @@ import dev.rensa.protocol.api.ExplanationView.MinedAt;
 import dev.rensa.protocol.api.ExplanationView.Place;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.InstantSource;
@@ -92,7 +94,8 @@ class Explanations {
                 entry.transaction().id(),
                 "queued",
                 (funds ? RejectionReason.INSUFFICIENT_FUNDS : RejectionReason.NONCE_GAP).code(),
-                TransactionSentences.waiting(entry.transaction().nonce(), lack));
+                TransactionSentences.waiting(entry.transaction().nonce(), lack)
+                        + TransactionSentences.unchecked(entry.transaction()));
         return draft.until(entry, chain.head(), 1)
                 .queued(new Lack(
                         lack.nonce(),
@@ -106,6 +109,7 @@ class Explanations {
                         fate.waited() ? "gone" : "refused",
                         fate.cause().reason().code(),
                         TransactionSentences.gone(fate))
+                .inOperation(fate.cause().operation())
                 .gone(new Departure(
                         fate.timeMillis(),
                         fate.replacedBy().map(TransactionId::toHex).orElse(null)));
@@ -127,6 +131,8 @@ class Explanations {
         private String summary;
         private @Nullable Long validUntil;
         private @Nullable Long blocksLeft;
+        private @Nullable Long validUntilMillis;
+        private @Nullable Integer operation;
 
         Draft(TransactionId id, String state, String code, String summary) {
             this.id = id;
@@ -136,13 +142,22 @@ class Explanations {
         }
 
         Draft until(PooledTransaction entry, ChainHead head, long expectedBlocks) {
-            long last = entry.transaction().validUntil();
-            if (last != 0) {
+            if (entry.transaction() instanceof AssetTransaction assets && assets.validUntilMillis() != 0) {
+                validUntilMillis = assets.validUntilMillis();
+                summary += TransactionSentences.validUntil(assets);
+            }
+            if (entry.transaction() instanceof CoinTransaction coin && coin.validUntil() != 0) {
+                long last = coin.validUntil();
                 long left = Math.max(0, last - head.height());
                 validUntil = last;
                 blocksLeft = left;
                 summary += TransactionSentences.validUntil(last, left, expectedBlocks);
             }
+            return this;
+        }
+
+        Draft inOperation(@Nullable Integer position) {
+            operation = position;
             return this;
         }
 
@@ -165,7 +180,19 @@ class Explanations {
         private ExplanationView view(
                 @Nullable MinedAt mined, @Nullable Place pending, @Nullable Lack queued, @Nullable Departure gone) {
             return new ExplanationView(
-                    id.toHex(), state, code, summary, height, validUntil, blocksLeft, mined, pending, queued, gone);
+                    id.toHex(),
+                    state,
+                    code,
+                    summary,
+                    height,
+                    validUntil,
+                    blocksLeft,
+                    mined,
+                    pending,
+                    queued,
+                    gone,
+                    validUntilMillis,
+                    operation);
         }
     }
 }

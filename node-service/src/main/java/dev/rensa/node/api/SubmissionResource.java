@@ -113,11 +113,8 @@ public class SubmissionResource implements SubmissionApi {
         List<RejectedView> rejections = new ArrayList<>(batch.rejections());
         for (int i = 0; i < admissions.size(); i++) {
             if (admissions.get(i) instanceof Admission.Refused(var rejection)) {
-                rejections.add(new RejectedView(
-                        batch.indices().get(i),
-                        batch.transactions().get(i).id().toHex(),
-                        rejection.reason().code(),
-                        rejection.detail()));
+                rejections.add(RejectedView.of(
+                        batch.indices().get(i), batch.transactions().get(i).id().toHex(), rejection));
             }
         }
         rejections.sort(Comparator.comparingInt(RejectedView::index));

@@ -67,7 +67,8 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
                             new Rejection(
                                     e.rejection().reason(),
                                     e.rejection().detail()
-                                            + ". The start of the next transaction is unknown, so the rest of the batch was not read"));
+                                            + ". The start of the next transaction is unknown, so the rest of the batch was not read",
+                                    e.rejection().operation()));
                     break;
                 }
                 batch.reject(index, e.rejection());
@@ -93,7 +94,7 @@ record SubmittedBatch(List<Transaction> transactions, List<Integer> indices, Lis
     }
 
     private void reject(int index, Rejection rejection) {
-        rejections.add(new RejectedView(index, null, rejection.reason().code(), rejection.detail()));
+        rejections.add(RejectedView.of(index, null, rejection));
     }
 
     private static int endOfLine(byte[] lines, int start) {

@@ -6,6 +6,8 @@ import dev.rensa.node.mempool.PooledTransaction.Waiting;
 import dev.rensa.protocol.api.ExplanationView.MinedAt;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Transaction;
 import java.time.Instant;
 
 /** Human-readable explanations of a transaction's state. */
@@ -68,6 +70,18 @@ final class TransactionSentences {
         String left = " It may be mined until height " + lastHeight + ": "
                 + (blocksLeft == 1 ? "the next block is the last one." : count(blocksLeft, "block") + " are left.");
         return expectedBlocks > blocksLeft ? left + " At the current load it will expire first." : left;
+    }
+
+    static String validUntil(AssetTransaction transaction) {
+        return " It may be mined until " + transaction.deadline() + " in ledger time.";
+    }
+
+    /** What a queued transaction does not promise yet; empty for a coin payment. */
+    static String unchecked(Transaction transaction) {
+        return transaction instanceof AssetTransaction assets
+                        && !assets.operations().isEmpty()
+                ? " Its operations are checked when it is pending."
+                : "";
     }
 
     static String gone(Fate fate) {

@@ -49,7 +49,7 @@ final class NodeLogic implements AutoCloseable {
         this.checks = new ParallelSignatureChecks(chain.networkHash(), writer);
         this.serving = new BackgroundThread("rensa-serving", writer);
         this.servingStates = new BackgroundThread("rensa-serving-states", writer);
-        this.mempool = new Mempool(chain, NodeSettings.mempool(config), events);
+        this.mempool = new Mempool(chain, ledgerClock, NodeSettings.mempool(config), events);
         this.core = new NodeCore(
                 chain,
                 mempool,

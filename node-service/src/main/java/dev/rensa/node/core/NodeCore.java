@@ -348,6 +348,7 @@ public final class NodeCore implements PeerEvents {
         timers.after(TICK_MILLIS, this::tick);
         clockWatch.update(synchroniser.peers().stream().map(PeerTip::link).toList());
         tips.announceToAll();
+        mempool.tick(clock.millis());
         relay.tick();
         synchroniser.tick();
         join.tick();

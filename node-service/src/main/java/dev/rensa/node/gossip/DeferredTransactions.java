@@ -1,6 +1,7 @@
 package dev.rensa.node.gossip;
 
 import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.HashMap;
@@ -17,11 +18,17 @@ import java.util.function.Predicate;
  */
 final class DeferredTransactions {
 
-    /** Maximum number of transactions that are kept, 1.7 MB at the largest; the oldest leave first. */
+    /** Maximum number of transactions that are kept; the oldest leave first. */
     static final int MAX_DEFERRED = 4_000;
 
-    /** Maximum number from one peer, 85 KB at the largest; what it sends beyond them is not kept. */
+    /** Maximum number from one peer; what it sends beyond them is not kept. */
     static final int MAX_PER_PEER = 200;
+
+    /** Maximum size of all of them. */
+    static final int MAX_BYTES = 8 << 20;
+
+    /** Maximum size of those from one peer: a payout of 10,000 lines. */
+    static final int MAX_BYTES_PER_PEER = 1 << 20;
 
     /** How long one may wait: several blocks. */
     static final long MAX_WAIT_MILLIS = 60_000;
@@ -29,13 +36,38 @@ final class DeferredTransactions {
     /** By short id. */
     private final SequencedMap<Long, Deferred> waiting = new LinkedHashMap<>();
 
-    private final Map<NodeKey, Integer> countByPeer = new HashMap<>();
+    private final Map<NodeKey, Share> byPeer = new HashMap<>();
+    private int bytes;
 
     record Deferred(Transaction transaction, NodeKey from, long untilMillis) {}
 
+    private record Share(int count, int bytes) {}
+
     /** Whether a new block may make the transaction acceptable. */
-    static boolean mayChange(RejectionReason reason) {
-        return reason == RejectionReason.INSUFFICIENT_FUNDS || reason == RejectionReason.NONCE_TOO_FAR_AHEAD;
+    static boolean mayChange(Transaction transaction, RejectionReason reason) {
+        return switch (reason) {
+            case INSUFFICIENT_FUNDS, NONCE_TOO_FAR_AHEAD, UNKNOWN_VERSION -> true;
+            // The block that makes the other transaction fail may not have arrived here.
+            case REPLACEMENT_FEE_TOO_LOW -> transaction instanceof AssetTransaction;
+            default -> dependsOnAssets(reason);
+        };
+    }
+
+    /** Whether a later state of the assets, or a later day, can remove the reason. */
+    static boolean dependsOnAssets(RejectionReason reason) {
+        return switch (reason) {
+            case UNKNOWN_SENDER,
+                    UNKNOWN_ASSET,
+                    NOT_ISSUER,
+                    NOT_MEMBER,
+                    ACCOUNT_FROZEN,
+                    LAST_DAY_TOO_FAR,
+                    INSUFFICIENT_LOT,
+                    CAP_EXCEEDED,
+                    DAY_NOT_OVER,
+                    WRONG_TOTALS -> true;
+            default -> false;
+        };
     }
 
     boolean contains(long id) {
@@ -43,16 +75,25 @@ final class DeferredTransactions {
     }
 
     void defer(Deferred deferred) {
-        int present = countByPeer.getOrDefault(deferred.from(), 0);
-        if (present >= MAX_PER_PEER
+        Share present = byPeer.getOrDefault(deferred.from(), new Share(0, 0));
+        if (present.count() >= MAX_PER_PEER
+                || present.bytes() + deferred.transaction().size() > MAX_BYTES_PER_PEER
                 || waiting.putIfAbsent(deferred.transaction().id().prefix(), deferred) != null) {
             return;
         }
-        countByPeer.put(deferred.from(), present + 1);
-        if (waiting.size() > MAX_DEFERRED) {
-            Deferred oldest = waiting.pollFirstEntry().getValue();
-            countByPeer.computeIfPresent(oldest.from(), (key, count) -> count == 1 ? null : count - 1);
+        count(deferred, 1);
+        while (waiting.size() > MAX_DEFERRED || bytes > MAX_BYTES) {
+            count(waiting.pollFirstEntry().getValue(), -1);
         }
+    }
+
+    private void count(Deferred deferred, int sign) {
+        int change = sign * deferred.transaction().size();
+        bytes += change;
+        byPeer.merge(
+                deferred.from(),
+                new Share(sign, change),
+                (was, _) -> was.count() + sign == 0 ? null : new Share(was.count() + sign, was.bytes() + change));
     }
 
     /** Visits all, until the visitor stops. */
@@ -66,7 +107,8 @@ final class DeferredTransactions {
                 .filter(deferred -> nowMillis < deferred.untilMillis())
                 .toList();
         waiting.clear();
-        countByPeer.clear();
+        byPeer.clear();
+        bytes = 0;
         return taken;
     }
 }

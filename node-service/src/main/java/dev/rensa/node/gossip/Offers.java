@@ -1,7 +1,10 @@
 package dev.rensa.node.gossip;
 
 import dev.rensa.node.mempool.Mempool;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +16,23 @@ final class Offers {
 
     /**
      * The number of transactions kept even after they leave the mempool. It covers four seconds at 10,000 per second,
-     * and requests arrive within one. Most of those that left are in recent blocks, which are in memory anyway. The
-     * worst case is 30 MB.
+     * and requests arrive within one. Most of those that left are in recent blocks, which are in memory anyway.
      */
     static final int KEPT = 40_000;
 
+    /** The size of those that are kept. Only transactions of version 2 reach it before that number. */
+    static final int KEPT_BYTES = KEPT * CoinTransaction.MAX_BYTES;
+
     /**
      * The number of old entries checked per insertion. It is more than one, so that transactions that left the mempool
-     * are removed here too.
+     * are removed here too. A large transaction checks more, in proportion to its size.
      */
     private static final int LOOKED_AT = 2;
 
     private final Mempool mempool;
     private final ShortIdMap<Transaction> byId;
     private final ShortIdQueue inOrder = new ShortIdQueue(Integer.MAX_VALUE);
+    private long bytes;
 
     Offers(Mempool mempool, long secret) {
         this.mempool = mempool;
@@ -36,17 +42,31 @@ final class Offers {
     /** Makes the transaction available for requests. */
     void add(Transaction transaction) {
         long id = transaction.id().prefix();
-        if (byId.put(id, transaction) == null) {
+        Transaction before = byId.put(id, transaction);
+        bytes += transaction.size() - (before == null ? 0 : before.size());
+        if (before == null) {
             inOrder.add(id);
-            for (int looked = 0; looked < LOOKED_AT && inOrder.size() > KEPT; looked++) {
+            int most = LOOKED_AT * Math.ceilDiv(transaction.size(), CoinTransaction.MAX_BYTES);
+            for (int looked = 0; looked < most && (inOrder.size() > KEPT || bytes > KEPT_BYTES); looked++) {
                 long oldest = inOrder.removeFirst();
                 if (isWaiting(oldest)) {
                     inOrder.add(oldest);
                 } else {
+                    bytes -= Objects.requireNonNull(byId.get(oldest)).size();
                     byId.remove(oldest);
                 }
             }
         }
+    }
+
+    /** Whether the mempool dropped it as invalid before. Peers did the same, so it must be announced again. */
+    boolean wasDropped(Transaction transaction) {
+        return transaction instanceof AssetTransaction
+                && mempool.fate(transaction.id())
+                        .filter(fate -> fate.waited()
+                                && DeferredTransactions.dependsOnAssets(
+                                        fate.cause().reason()))
+                        .isPresent();
     }
 
     @Nullable

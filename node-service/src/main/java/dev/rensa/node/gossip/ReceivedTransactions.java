@@ -8,6 +8,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ final class ReceivedTransactions {
 
     /** Maximum number of transactions from peers whose signatures are being checked; further ones are dropped. */
     static final int MAX_CHECKING = 40_000;
+
+    /** Maximum size of them. One peer may use half of what the others leave. */
+    static final long MAX_CHECKING_BYTES = 64L << 20;
 
     /** Ids of transactions that need not be fetched again: refused permanently, or mined recently. */
     static final int MAX_SETTLED = 100_000;
@@ -36,6 +40,9 @@ final class ReceivedTransactions {
     private final RecentIds mined;
     private final RecentIds refused;
     private final ShortIdMap<Transaction> checking;
+    private final boolean mayHaveAssets;
+    private final Map<NodeKey, Long> checkingBytesByPeer = new HashMap<>();
+    private long checkingBytes;
 
     /** Receives validation results. */
     interface Listener {
@@ -53,11 +60,13 @@ final class ReceivedTransactions {
             InstantSource clock,
             WantedTransactions requests,
             Listener listener,
+            boolean mayHaveAssets,
             long secret) {
         this.intake = intake;
         this.clock = clock;
         this.requests = requests;
         this.listener = listener;
+        this.mayHaveAssets = mayHaveAssets;
         this.mined = new RecentIds(MAX_SETTLED, secret);
         this.refused = new RecentIds(MAX_REFUSED, secret);
         this.checking = new ShortIdMap<>(secret);
@@ -88,8 +97,13 @@ final class ReceivedTransactions {
         long until = clock.millis() + DeferredTransactions.MAX_WAIT_MILLIS;
         List<Deferred> offered = new ArrayList<>(unknown.size());
         int room = Math.min(MAX_CHECKING - checking.size(), WantedTransactions.MAX_QUOTA - requests.checkingOf(from));
+        long own = checkingBytesByPeer.getOrDefault(from, 0L);
+        long roomBytes = (MAX_CHECKING_BYTES - (checkingBytes - own)) / 2 - own;
         for (Transaction transaction : unknown) {
-            if (offered.size() < room && checking.put(transaction.id().prefix(), transaction) == null) {
+            if (offered.size() < room
+                    && transaction.size() <= roomBytes
+                    && checking.put(transaction.id().prefix(), transaction) == null) {
+                roomBytes -= transaction.size();
                 offered.add(new Deferred(transaction, from, until));
             }
         }
@@ -117,13 +131,21 @@ final class ReceivedTransactions {
         if (offered.isEmpty()) {
             return;
         }
+        long bytes = offered.stream().mapToLong(it -> it.transaction().size()).sum();
+        countChecking(from, bytes);
         intake.offerAside(offered.stream().map(Deferred::transaction).toList(), admissions -> {
             requests.checking(from, -offered.size());
+            countChecking(from, -bytes);
             for (int i = 0; i < admissions.size(); i++) {
                 onAdmission(offered.get(i), admissions.get(i));
             }
             listener.checked(from);
         });
+    }
+
+    private void countChecking(NodeKey from, long bytes) {
+        checkingBytes += bytes;
+        checkingBytesByPeer.merge(from, bytes, (was, more) -> was + more == 0 ? null : was + more);
     }
 
     private void onAdmission(Deferred offered, Admission admission) {
@@ -137,7 +159,7 @@ final class ReceivedTransactions {
     }
 
     private void refused(Deferred offered, Rejection rejection) {
-        if (DeferredTransactions.mayChange(rejection.reason())) {
+        if (!isPeersFault(rejection) && DeferredTransactions.mayChange(offered.transaction(), rejection.reason())) {
             deferred.defer(offered);
             return;
         }
@@ -153,9 +175,13 @@ final class ReceivedTransactions {
      * The rules that every honest node enforces identically. All others depend on the head, which may differ between
      * peers.
      */
-    private static boolean isPeersFault(Rejection rejection) {
+    private boolean isPeersFault(Rejection rejection) {
         return switch (rejection.reason()) {
-            case INVALID_SIGNATURE, WRONG_NETWORK, FEE_BELOW_MINIMUM -> true;
+            case INVALID_SIGNATURE, WRONG_NETWORK -> true;
+            // An honest node relays operations unchecked behind a nonce gap, so also a definition without its fee.
+            case FEE_BELOW_MINIMUM -> rejection.operation() == null;
+            // On a quorum network the peer may be ahead by the block that switches the rules.
+            case UNKNOWN_VERSION -> !mayHaveAssets;
             default -> false;
         };
     }

@@ -131,7 +131,7 @@ final class RelayPeer {
         told.add(id);
     }
 
-    /** The transaction was in an abandoned block. A peer that never connected that block does not have it. */
+    /** The peer may have lost the transaction, because it was in an abandoned block or invalid for a while. */
     void abandoned(long id) {
         has.remove(id);
         told.remove(id);

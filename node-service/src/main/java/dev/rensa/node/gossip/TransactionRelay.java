@@ -81,7 +81,8 @@ public final class TransactionRelay {
         this.listener = listener;
         this.links = new RelayLinks(peers.values(), random);
         this.requests = new WantedTransactions(secret);
-        this.received = new ReceivedTransactions(intake, clock, requests, admissionListener(), secret);
+        this.received =
+                new ReceivedTransactions(intake, clock, requests, admissionListener(), mempool.mayHaveAssets(), secret);
         this.offers = new Offers(mempool, secret);
         this.young = new RecentTransactions(secret);
     }
@@ -294,6 +295,9 @@ public final class TransactionRelay {
 
     private void announceToAll(Transaction transaction) {
         long id = transaction.id().prefix();
+        if (offers.wasDropped(transaction)) {
+            peers.values().forEach(peer -> peer.abandoned(id));
+        }
         offers.add(transaction);
         young.add(id, clock.millis());
         for (RelayPeer peer : peers.values()) {

@@ -16,11 +16,13 @@ sealed interface AdmissionPlan {
      * @param replaced the transaction with the same nonce
      * @param victims the transactions evicted to make room
      * @param beyondSenderLimit the victim that is evicted because of the per-sender limit
+     * @param outcome of applying it after its sender's earlier transactions
      */
     record Take(
             SenderQueue queue,
             @Nullable PooledTransaction replaced,
             List<PooledTransaction> victims,
-            @Nullable PooledTransaction beyondSenderLimit)
+            @Nullable PooledTransaction beyondSenderLimit,
+            Projections.Outcome outcome)
             implements AdmissionPlan {}
 }

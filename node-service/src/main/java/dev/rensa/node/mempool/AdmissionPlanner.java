@@ -1,9 +1,12 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.LedgerClock;
+import dev.rensa.node.mempool.Projections.Outcome;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -14,16 +17,21 @@ import org.jspecify.annotations.Nullable;
 /** Checks offered transactions against the rules, the sender's state and the limits. It changes nothing. */
 final class AdmissionPlanner {
 
+    private static final Outcome SUCCEEDS = new Outcome.Succeeds();
+
     private final ChainView chain;
     private final MempoolLimits limits;
     private final PoolIndex index;
     private final AdmissionRules rules;
+    private final Projections projections;
 
-    AdmissionPlanner(ChainView chain, MempoolLimits limits, PoolIndex index) {
+    AdmissionPlanner(
+            ChainView chain, LedgerClock ledger, MempoolLimits limits, PoolIndex index, Projections projections) {
         this.chain = chain;
         this.limits = limits;
         this.index = index;
-        this.rules = new AdmissionRules(chain, limits);
+        this.rules = new AdmissionRules(chain, ledger, limits);
+        this.projections = projections;
     }
 
     /** The checks that do not depend on waiting transactions, and the check for a duplicate. From any thread. */
@@ -44,13 +52,44 @@ final class AdmissionPlanner {
         PooledTransaction replaced = queue.get(transaction.nonce());
         Optional<Rejection> refusal = rules.checkForm(transaction)
                 .or(() -> checkNonce(transaction, queue.account()))
-                .or(() -> replaced == null
+                .or(() -> replaced == null || replacesWithoutFee(transaction, replaced)
                         ? Optional.empty()
                         : AdmissionRules.checkReplacement(transaction, replaced.transaction()))
                 .or(() -> AdmissionRules.checkFunds(
                         transaction, queue.account(), queue.reservedExcept(transaction.nonce())));
         return refusal.<AdmissionPlan>map(AdmissionPlan.Refuse::new)
-                .orElseGet(() -> planRoom(transaction, queue, replaced));
+                .orElseGet(() -> planOperations(transaction, queue, replaced));
+    }
+
+    /**
+     * Whether a transaction of version 2 replaces another although it pays no more. Its sender may have no coins.
+     *
+     * <p>One without operations may do so at the same fee, because this node may not have seen the block that makes the
+     * other one fail. The way back needs a higher fee, so this cannot be repeated. Otherwise the other one must be
+     * unminable, and this one valid.
+     */
+    private boolean replacesWithoutFee(Transaction offered, PooledTransaction present) {
+        if (!(offered instanceof AssetTransaction next && present.transaction() instanceof AssetTransaction other)) {
+            return false;
+        }
+        if (next.operations().isEmpty()
+                && !other.operations().isEmpty()
+                && !next.fee().isLessThan(other.fee())) {
+            return true;
+        }
+        SenderQueue queue = present.queue();
+        boolean lacksCoins = other.nonce() == queue.pendingEnd();
+        return (lacksCoins || projections.tryOut(other, queue) instanceof Outcome.Fails)
+                && projections.tryOut(next, queue) instanceof Outcome.Succeeds;
+    }
+
+    /** A coin payment has no rule besides nonce and funds, so it needs no further state. */
+    private AdmissionPlan planOperations(
+            Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced) {
+        Outcome outcome = transaction instanceof AssetTransaction ? projections.tryOut(transaction, queue) : SUCCEEDS;
+        return outcome instanceof Outcome.Fails(Rejection rejection)
+                ? new AdmissionPlan.Refuse(rejection)
+                : planRoom(transaction, queue, replaced, outcome);
     }
 
     /** The minimum fee for a transaction of this size while the mempool is full. */
@@ -81,7 +120,8 @@ final class AdmissionPlanner {
      * Plans evictions of cheaper transactions for the sender and size limits. A sender's highest nonce always goes
      * first.
      */
-    private AdmissionPlan planRoom(Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced) {
+    private AdmissionPlan planRoom(
+            Transaction transaction, SenderQueue queue, @Nullable PooledTransaction replaced, Outcome outcome) {
         long freed = replaced == null ? 0 : replaced.transaction().size();
         EvictionPlan eviction =
                 new EvictionPlan(transaction, replaced, index.bytes() - freed + transaction.size() - limits.maxBytes());
@@ -93,11 +133,18 @@ final class AdmissionPlanner {
             }
             eviction.add(tooFar);
         }
+        if (index.freeShare().isFree(transaction)) {
+            Optional<List<PooledTransaction>> others = index.freeShare().makeRoom(transaction, replaced);
+            if (others.isEmpty()) {
+                return new AdmissionPlan.Refuse(rules.freeShareFull());
+            }
+            others.get().stream().filter(victim -> victim != tooFar).forEach(eviction::add);
+        }
         Optional<List<PooledTransaction>> victims =
                 eviction.complete(index.byFee().descendingMap().values());
         return victims.isEmpty()
                 ? new AdmissionPlan.Refuse(rules.full(feeToEnter(transaction.size())))
-                : new AdmissionPlan.Take(queue, replaced, victims.get(), tooFar);
+                : new AdmissionPlan.Take(queue, replaced, victims.get(), tooFar, outcome);
     }
 
     private static Rejection alreadyKnown(Transaction transaction) {

@@ -1,14 +1,18 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.protocol.execution.ExecutionResult;
+import dev.rensa.node.chain.LedgerClock;
+import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -16,11 +20,13 @@ import java.util.Optional;
 final class AdmissionRules {
 
     private final ChainView chain;
+    private final LedgerClock ledger;
     private final MempoolLimits limits;
     private final int networkId;
     private final Amount minimumFee;
 
-    AdmissionRules(ChainView chain, MempoolLimits limits) {
+    AdmissionRules(ChainView chain, LedgerClock ledger, MempoolLimits limits) {
+        this.ledger = ledger;
         this.chain = chain;
         this.limits = limits;
         this.networkId = Genesis.networkId(chain.networkHash());
@@ -33,6 +39,10 @@ final class AdmissionRules {
 
     /** Checks the transaction's fields against the network and the head. */
     Optional<Rejection> checkForm(Transaction transaction) {
+        if (transaction instanceof AssetTransaction && !ledger.nextBlock().hasAssets()) {
+            return reject(
+                    RejectionReason.UNKNOWN_VERSION, "transaction version 2 is unknown; this network uses version 1");
+        }
         if (transaction.networkId() != networkId) {
             return reject(
                     RejectionReason.WRONG_NETWORK,
@@ -44,14 +54,48 @@ final class AdmissionRules {
                     RejectionReason.FEE_BELOW_MINIMUM,
                     "the fee is " + transaction.fee() + "; this network's genesis requires at least " + minimumFee);
         }
+        return switch (transaction) {
+            case CoinTransaction coin -> checkHeight(coin);
+            case AssetTransaction assets -> checkAssets(assets);
+        };
+    }
+
+    private Optional<Rejection> checkHeight(CoinTransaction transaction) {
         long nextHeight = chain.head().height() + 1;
-        if (transaction.isExpiredAt(nextHeight)) {
+        if (transaction.isExpiredAt(nextHeight, 0)) {
             return reject(
                     RejectionReason.EXPIRED,
-                    "the transaction was valid until height " + transaction.validUntil()
-                            + "; the next block has height " + nextHeight);
+                    "the transaction was valid until " + transaction.deadline() + "; the next block has height "
+                            + nextHeight);
         }
         return Optional.empty();
+    }
+
+    private Optional<Rejection> checkAssets(AssetTransaction transaction) {
+        int blockBytes = chain.genesis().maxBlockBytes();
+        if (transaction.size() > blockBytes) {
+            return reject(
+                    RejectionReason.SIZE_LIMIT,
+                    "the transaction has " + transaction.size() + " bytes, but a block of this network holds at most "
+                            + blockBytes + ": send fewer operations together");
+        }
+        BlockContext next = ledger.nextBlock();
+        if (transaction.isExpiredAt(0, next.timeMillis())) {
+            return Optional.of(expired(transaction, next));
+        }
+        // R-A3: checked before the signature, and also for a transaction that cannot be applied yet.
+        return chain.knows(transaction.sender())
+                ? Optional.empty()
+                : reject(
+                        RejectionReason.UNKNOWN_SENDER,
+                        "the sender has never received coins or assets, so it may not send");
+    }
+
+    static Rejection expired(AssetTransaction transaction, BlockContext next) {
+        return new Rejection(
+                RejectionReason.EXPIRED,
+                "the transaction was valid until " + transaction.deadline() + "; the ledger time is "
+                        + Instant.ofEpochMilli(next.timeMillis()));
     }
 
     /** Checks the nonce against the sender's account. */
@@ -72,13 +116,10 @@ final class AdmissionRules {
         return Optional.empty();
     }
 
-    /** Whether the transaction can be applied beside the pending ones that have reserved funds. */
+    /** R-T9: the coins that the pending transactions leave cover this one. */
     static Optional<Rejection> checkFunds(Transaction transaction, AccountState account, Reservation reserved) {
-        if (!(reserved.tryOut(transaction, account) instanceof ExecutionResult.Rejected(Rejection rejection))) {
+        if (reserved.hasRoomFor(transaction, account)) {
             return Optional.empty();
-        }
-        if (rejection.reason() != RejectionReason.INSUFFICIENT_FUNDS) {
-            return Optional.of(rejection);
         }
         return reject(
                 RejectionReason.INSUFFICIENT_FUNDS,
@@ -114,6 +155,14 @@ final class AdmissionRules {
                 "the mempool is full: rensa.mempool.max-bytes is " + limits.maxBytes()
                         + ". A transaction of this size needs a fee of at least " + neededFee
                         + " mon; GET /fees shows current fees");
+    }
+
+    Rejection freeShareFull() {
+        return new Rejection(
+                RejectionReason.MEMPOOL_FULL,
+                "transactions of version 2 with the minimum fee have used up their half of the mempool: "
+                        + "rensa.mempool.max-bytes is " + limits.maxBytes()
+                        + ". Send it again later, or with a fee above " + minimumFee);
     }
 
     private static Optional<Rejection> reject(RejectionReason reason, String detail) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transactions that an offer would evict. The plan is computed first, so a rejected offer changes nothing. The
  * sender of the cheapest transaction loses its highest nonces first, regardless of their fees, because they cannot be
- * mined before the cheap one. Sizes differ by at most a factor of three, so only a few are evicted.
+ * mined before the cheap one. The largest transaction evicts about 300 of the smallest.
  */
 final class EvictionPlan {
 

@@ -1,14 +1,16 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.chain.block.ChainChange;
+import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
-import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,13 +30,15 @@ import java.util.function.Predicate;
 public final class Mempool {
 
     private final ChainView chain;
+    private final LedgerClock ledger;
     private final MempoolLimits limits;
     private final MempoolListener listener;
     private final ConcurrentMap<PublicKey, SenderQueue> senders = new ConcurrentHashMap<>();
-    private final PoolIndex index = new PoolIndex();
+    private final PoolIndex index;
+    private final Projections projections;
     private final AdmissionPlanner planner;
-    private final MempoolPages pages = new MempoolPages(index, senders);
-    private final RecentFates fates = new RecentFates();
+    private final MempoolPages pages;
+    private final Departures departures;
     private final RecentBlocks recentBlocks;
     private final FeeLadder ladder;
 
@@ -48,11 +52,21 @@ public final class Mempool {
     private int pendingCount;
     private volatile MempoolView view;
 
+    /** A mempool whose ledger time is that of the head. */
     public Mempool(ChainView chain, MempoolLimits limits, MempoolListener listener) {
+        this(chain, () -> BlockContext.of(chain.head().header(), chain.genesis()), limits, listener);
+    }
+
+    public Mempool(ChainView chain, LedgerClock ledger, MempoolLimits limits, MempoolListener listener) {
+        this.ledger = ledger;
         this.chain = chain;
         this.limits = limits;
         this.listener = listener;
-        this.planner = new AdmissionPlanner(chain, limits, index);
+        this.index = new PoolIndex(new FreeShare(limits, chain.genesis().minimumFee()));
+        this.projections = new Projections(chain, ledger);
+        this.planner = new AdmissionPlanner(chain, ledger, limits, index, projections);
+        this.pages = new MempoolPages(index, senders);
+        this.departures = new Departures(limits, listener);
         int blockBytes = chain.genesis().maxBlockBytes();
         this.recentBlocks = new RecentBlocks(blockBytes);
         this.ladder = new FeeLadder(index, recentBlocks, blockBytes);
@@ -79,7 +93,9 @@ public final class Mempool {
             case AdmissionPlan.Take take -> {
                 boolean pending = take(transaction, take);
                 listener.admitted(transaction, pending);
-                yield admission(pending, take.queue());
+                yield pending
+                        ? new Admission.Pending()
+                        : new Admission.Queued(take.queue().pendingEnd());
             }
         };
         finishStep();
@@ -97,25 +113,20 @@ public final class Mempool {
         SenderQueue queue = queueOf(transaction.sender());
         return switch (planner.plan(transaction, queue)) {
             case AdmissionPlan.Refuse(Rejection rejection) -> Trial.of(new Admission.Refused(rejection));
-            case AdmissionPlan.Take(var _, var replaced, var victims, var _) ->
-                new Trial(
-                        // The plan has verified the funds, so only an earlier nonce can be missing.
-                        admission(transaction.nonce() <= queue.pendingEnd(), queue),
-                        Optional.ofNullable(replaced)
-                                .map(entry -> entry.transaction().id()),
-                        victims.stream().map(entry -> entry.transaction().id()).toList());
+            case AdmissionPlan.Take take -> Trial.of(transaction, take);
         };
     }
 
     /** Records a rejection, so that it can be explained later. */
     public void noteRefusal(TransactionId id, Rejection rejection, long now) {
-        fates.add(id, new Fate(rejection, false, now, Optional.empty()));
+        departures.refused(id, rejection, now);
     }
 
     /**
      * Follows the chain. Must be called for every change before anything else is admitted. Mined transactions leave,
-     * and so do those in conflict with them or past their last height; undone ones return, oldest first; queued ones
-     * that now have their nonce and funds become pending. The cost grows with the change, not with the mempool.
+     * and so do those that are in conflict with them, past their deadline or no longer valid. Undone ones return, oldest
+     * first. Queued ones that now have their nonce and funds become pending. The cost grows with the change, not with
+     * the mempool.
      */
     public void chainChanged(ChainChange change, long now) {
         beginStep(now);
@@ -144,38 +155,57 @@ public final class Mempool {
         finishStep();
     }
 
-    private void dropOutdated() {
-        for (PooledTransaction expired : index.expiredAt(chain.head().height() + 1)) {
-            evict(
-                    expired,
-                    RejectionReason.EXPIRED,
-                    "it was valid until height " + expired.transaction().validUntil()
-                            + " and was not mined in time: sign it again with a later height");
+    /** Drops transactions that time has made invalid, and continues the checks of the last block. Call it regularly. */
+    public void tick(long now) {
+        if (!chain.isImporting()) {
+            beginStep(now);
+            dropOutdated();
+            finishStep();
         }
+    }
+
+    private void dropOutdated() {
+        for (PooledTransaction expired : index.expiredAt(chain.head().height() + 1, ledger.timeMillis())) {
+            evict(expired, Departures.pastDeadline(expired.transaction()));
+        }
+        projections.beginRound();
+        projections.recheck().forEach(this::drop);
     }
 
     /** Drops transactions that have waited longer than the limit. */
     public void expire(long now) {
         beginStep(now);
         for (PooledTransaction old : index.olderThan(now - limits.expiryMillis())) {
-            evict(
-                    old,
-                    RejectionReason.EXPIRED,
-                    "it waited for longer than this node keeps transactions: rensa.mempool.expiry is "
-                            + limits.expiryMillis() / 1_000 + " s. Send it again, perhaps with a higher fee");
+            evict(old, departures.waitedTooLong());
         }
         finishStep();
     }
 
+    /** Selects for a block with the rules of the head and the present ledger time. */
+    public List<Transaction> select(int maxBytes) {
+        return select(maxBytes, ledger.nextBlock());
+    }
+
+    /** Selects for a block with this header. */
+    public List<Transaction> select(int maxBytes, HeaderTemplate header) {
+        return select(maxBytes, header.context(chain.genesis()));
+    }
+
     /**
      * A valid sequence on top of the head: at each step the one with the highest fee per byte among those that are next
-     * for their senders. A transaction that cannot be applied is left out, with the later ones of its sender.
+     * for their senders. A transaction that cannot be applied is left out, with the later ones of its sender. It leaves
+     * the mempool if it also fails without the other senders' transactions.
      *
      * @param maxBytes maximum number of bytes of all together
      */
-    public List<Transaction> select(int maxBytes) {
-        return new Selection(chain.stateForWriter(), maxBytes)
-                .choose(index.byFee().values());
+    List<Transaction> select(int maxBytes, BlockContext block) {
+        Selection selection = new Selection(chain.stateForWriter(), block, maxBytes);
+        List<Transaction> chosen = block.hasAssets()
+                ? selection.inTurns(senders.values())
+                : selection.byAge(index.byFee().values());
+        selection.failed().forEach(entry -> projections.confirm(entry, block).ifPresent(this::drop));
+        finishStep();
+        return chosen;
     }
 
     /** Whether the transaction is in the mempool. From any thread. */
@@ -210,7 +240,7 @@ public final class Mempool {
 
     /** The outcome of a transaction that neither waits nor is mined, if it is remembered. From any thread. */
     public Optional<Fate> fate(TransactionId id) {
-        return Optional.ofNullable(fates.find(id));
+        return departures.find(id);
     }
 
     /** The position of a pending transaction in the fee order, counting at most 20,000 before it. From any thread. */
@@ -221,6 +251,11 @@ public final class Mempool {
     /** The fee estimates, the soonest first. From any thread; the cost grows with the mempool. */
     public List<FeeEstimate> estimateFees() {
         return ladder.estimate(planner.minimumFee(), view.minimumFee());
+    }
+
+    /** Whether the network can ever have transactions of version 2. From any thread. */
+    public boolean mayHaveAssets() {
+        return chain.genesis().quorum().isPresent();
     }
 
     public MempoolLimits limits() {
@@ -273,21 +308,11 @@ public final class Mempool {
     /** Applies the plan and returns whether the transaction is pending. */
     private boolean take(Transaction transaction, AdmissionPlan.Take plan) {
         for (PooledTransaction victim : plan.victims()) {
-            if (victim == plan.beyondSenderLimit()) {
-                evict(
-                        victim,
-                        RejectionReason.SENDER_LIMIT,
-                        "it was evicted for a transaction with an earlier nonce: rensa.mempool.max-per-sender is "
-                                + limits.maxPerSender()
-                                + ". Send it again once some of this sender's transactions are mined");
-            } else {
-                evict(
-                        victim,
-                        RejectionReason.MEMPOOL_FULL,
-                        "it was evicted for transactions with higher fees: rensa.mempool.max-bytes is "
-                                + limits.maxBytes()
-                                + ". Send it again later or with a higher fee; GET /fees shows current fees");
-            }
+            evict(
+                    victim,
+                    victim == plan.beyondSenderLimit()
+                            ? departures.beyondSenderLimit()
+                            : departures.displaced(victim.transaction(), transaction));
         }
         SenderQueue queue = plan.queue();
         senders.put(transaction.sender(), queue);
@@ -295,7 +320,7 @@ public final class Mempool {
         PooledTransaction replaced = queue.put(entry);
         if (replaced != null) {
             index.remove(replaced);
-            reportReplaced(replaced.transaction(), transaction);
+            departures.replaced(replaced.transaction(), transaction, nowMillis);
         }
         index.add(entry);
         settle(queue);
@@ -303,50 +328,26 @@ public final class Mempool {
         return entry.isPending();
     }
 
-    private static Admission admission(boolean pending, SenderQueue queue) {
-        return pending ? new Admission.Pending() : new Admission.Queued(queue.pendingEnd());
+    private void drop(Projection.Failure failure) {
+        evict(failure.entry(), failure.rejection());
     }
 
-    private void reportReplaced(Transaction replaced, Transaction by) {
-        fates.add(
-                replaced.id(),
-                new Fate(
-                        new Rejection(
-                                RejectionReason.REPLACED,
-                                "it was replaced by transaction " + by.id()
-                                        + ", which has the same sender, the same nonce " + by.nonce()
-                                        + " and a higher fee"),
-                        true,
-                        nowMillis,
-                        Optional.of(by.id())));
-        listener.replaced(replaced, by);
-    }
-
-    private void evict(PooledTransaction entry, RejectionReason reason, String detail) {
+    private void evict(PooledTransaction entry, Rejection cause) {
         SenderQueue queue = entry.queue();
         queue.remove(entry);
         index.remove(entry);
         settle(queue);
         promoted.remove(entry);
-        reportRemoved(entry.transaction(), new Rejection(reason, detail));
-    }
-
-    private void reportRemoved(Transaction transaction, Rejection cause) {
-        fates.add(transaction.id(), new Fate(cause, true, nowMillis, Optional.empty()));
-        listener.evicted(transaction, cause.reason());
+        departures.removed(entry.transaction(), cause, nowMillis);
     }
 
     private void follow(SenderQueue queue, FollowedChange change) {
         for (PooledTransaction obsolete : queue.advance(chain.account(queue.sender()))) {
             index.remove(obsolete);
+            queue.served(nextSequence);
             Transaction transaction = obsolete.transaction();
             if (!change.connects(transaction.id()) && !planner.isMined(transaction)) {
-                reportRemoved(
-                        transaction,
-                        new Rejection(
-                                RejectionReason.NONCE_TOO_LOW,
-                                "another transaction of the same sender with nonce " + transaction.nonce()
-                                        + " was mined, so this one can never be mined"));
+                departures.removed(transaction, Departures.nonceSpent(transaction), nowMillis);
             }
         }
         settle(queue);
@@ -357,7 +358,7 @@ public final class Mempool {
             return;
         }
         switch (planner.plan(transaction, queueOf(transaction.sender()))) {
-            case AdmissionPlan.Refuse(Rejection rejection) -> reportRemoved(transaction, rejection);
+            case AdmissionPlan.Refuse(Rejection rejection) -> departures.removed(transaction, rejection, nowMillis);
             case AdmissionPlan.Take take -> listener.returned(transaction, take(transaction, take));
         }
     }
@@ -366,6 +367,7 @@ public final class Mempool {
         pendingCount -= queue.view().pendingCount();
         queue.settle(promoted::add);
         pendingCount += queue.view().pendingCount();
+        projections.watch(queue);
         if (queue.isEmpty()) {
             senders.remove(queue.sender());
         }

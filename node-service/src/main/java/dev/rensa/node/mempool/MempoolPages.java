@@ -2,6 +2,7 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.node.mempool.PageQuery.Cursor;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +19,9 @@ final class MempoolPages {
     /** Ends a page early, so that a selective filter cannot make one request scan the whole mempool. */
     static final int MAX_LOOKED_AT = 100_000;
 
+    /** Ends a page early, because one transaction can have 100 operations. */
+    static final int MAX_OPERATIONS = 10_000;
+
     private final PoolIndex index;
     private final ConcurrentMap<PublicKey, SenderQueue> senders;
 
@@ -29,15 +33,20 @@ final class MempoolPages {
     PoolPage page(PageQuery query) {
         List<PooledTransaction> found = new ArrayList<>();
         int looked = 0;
+        int operations = 0;
         PooledTransaction last = null;
         for (PooledTransaction entry : from(query)) {
-            if (last != null && (found.size() == query.limit() || looked == MAX_LOOKED_AT)) {
+            if (last != null
+                    && (found.size() == query.limit() || looked == MAX_LOOKED_AT || operations >= MAX_OPERATIONS)) {
                 return new PoolPage(found, Optional.of(cursor(query, last)));
             }
             looked++;
             last = entry;
             if (query.pending().isEmpty() || query.pending().get() == entry.isPending()) {
                 found.add(entry);
+                operations += entry.transaction() instanceof AssetTransaction assets
+                        ? assets.operations().size()
+                        : 0;
             }
         }
         return new PoolPage(found, Optional.empty());

@@ -1,9 +1,13 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -22,10 +26,23 @@ final class PoolIndex {
     private final ConcurrentSkipListMap<Long, PooledTransaction> byAge = new ConcurrentSkipListMap<>();
 
     /** Only transactions with an expiry height. */
-    private final TreeMap<Long, LinkedHashSet<PooledTransaction>> byLastHeight = new TreeMap<>();
+    private final SortedMap<Long, Set<PooledTransaction>> byLastHeight = new TreeMap<>();
+
+    /** Only transactions with a time as their deadline. */
+    private final SortedMap<Long, Set<PooledTransaction>> byLastMillis = new TreeMap<>();
+
+    private final FreeShare freeShare;
 
     private long bytes;
     private long changes;
+
+    PoolIndex(FreeShare freeShare) {
+        this.freeShare = freeShare;
+    }
+
+    FreeShare freeShare() {
+        return freeShare;
+    }
 
     @Nullable
     PooledTransaction find(TransactionId id) {
@@ -66,10 +83,11 @@ final class PoolIndex {
         byAge.put(entry.sequence(), entry);
         bytes += entry.transaction().size();
         changes++;
-        long lastHeight = entry.transaction().validUntil();
-        if (lastHeight != 0) {
-            byLastHeight
-                    .computeIfAbsent(lastHeight, height -> new LinkedHashSet<>())
+        freeShare.add(entry);
+        long deadline = deadlineOf(entry);
+        if (deadline != 0) {
+            deadlinesLike(entry)
+                    .computeIfAbsent(deadline, _ -> new LinkedHashSet<>())
                     .add(entry);
         }
     }
@@ -80,19 +98,32 @@ final class PoolIndex {
         byAge.remove(entry.sequence());
         bytes -= entry.transaction().size();
         changes++;
-        long lastHeight = entry.transaction().validUntil();
-        if (lastHeight != 0) {
-            byLastHeight.computeIfPresent(lastHeight, (height, entries) -> {
+        freeShare.remove(entry);
+        long deadline = deadlineOf(entry);
+        if (deadline != 0) {
+            deadlinesLike(entry).computeIfPresent(deadline, (_, entries) -> {
                 entries.remove(entry);
                 return entries.isEmpty() ? null : entries;
             });
         }
     }
 
-    /** Transactions that may not be mined at this height any more. */
-    List<PooledTransaction> expiredAt(long height) {
+    private static long deadlineOf(PooledTransaction entry) {
+        return switch (entry.transaction()) {
+            case CoinTransaction coin -> coin.validUntil();
+            case AssetTransaction assets -> assets.validUntilMillis();
+        };
+    }
+
+    private SortedMap<Long, Set<PooledTransaction>> deadlinesLike(PooledTransaction entry) {
+        return entry.transaction() instanceof CoinTransaction ? byLastHeight : byLastMillis;
+    }
+
+    /** Transactions that a block of this height and time may not contain any more. */
+    List<PooledTransaction> expiredAt(long height, long timeMillis) {
         List<PooledTransaction> expired = new ArrayList<>();
         byLastHeight.headMap(height).values().forEach(expired::addAll);
+        byLastMillis.headMap(timeMillis).values().forEach(expired::addAll);
         return expired;
     }
 

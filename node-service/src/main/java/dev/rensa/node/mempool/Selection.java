@@ -1,14 +1,12 @@
 package dev.rensa.node.mempool;
 
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.execution.BlockContext;
-import dev.rensa.protocol.execution.ExecutionResult;
 import dev.rensa.protocol.execution.StateOverlay;
-import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.state.StateReader;
-import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -17,44 +15,109 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the transactions of a block. Each step takes the highest-paying transaction that is next for its sender. It
  * applies that transaction to an overlay of the state, so the block is valid whatever the mempool assumed.
- *
- * <p>The selection walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once
- * the predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
- * checked first. The cost depends on the selected and skipped transactions, not on the size of the mempool.
  */
 final class Selection {
 
     /** The block counts as full after this many consecutive transactions did not fit. */
     private static final int MAX_TOO_LARGE = 100;
 
+    /**
+     * The next transaction of a sender. Among equal fees, the sender with the fewest bytes in this block goes first,
+     * then the one that has waited longest for its turn.
+     */
+    private record Turn(PooledTransaction entry, long feeRate, int bytesTaken, long since) implements Comparable<Turn> {
+
+        static Turn of(PooledTransaction entry, int bytesTaken) {
+            return new Turn(
+                    entry,
+                    entry.feeRate(),
+                    bytesTaken,
+                    Math.max(entry.sequence(), entry.queue().servedAt()));
+        }
+
+        @Override
+        public int compareTo(Turn other) {
+            if (feeRate != other.feeRate) {
+                return Long.compare(other.feeRate, feeRate);
+            }
+            if (bytesTaken != other.bytesTaken) {
+                return Integer.compare(bytesTaken, other.bytesTaken);
+            }
+            return since == other.since ? entry.compareTo(other.entry) : Long.compare(since, other.since);
+        }
+    }
+
     private final StateOverlay state;
+    private final BlockContext context;
     private final List<Transaction> chosen = new ArrayList<>();
-    private final PriorityQueue<PooledTransaction> unblocked = new PriorityQueue<>();
-    private @Nullable PooledTransaction walkedTo;
+    private final List<PooledTransaction> failed = new ArrayList<>();
     private int roomBytes;
+    private int roomWork = Workload.OF_A_BLOCK;
     private int tooLarge;
 
-    Selection(StateReader head, int maxBytes) {
+    Selection(StateReader head, BlockContext context, int maxBytes) {
         this.state = new StateOverlay(head);
+        this.context = context;
         this.roomBytes = maxBytes;
     }
 
-    List<Transaction> choose(Iterable<PooledTransaction> byFee) {
+    /**
+     * The order of rules 1: the oldest goes first among equal fees.
+     *
+     * <p>It walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once the
+     * predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
+     * checked first. The cost depends on the selected and skipped transactions, not on the size of the mempool.
+     */
+    List<Transaction> byAge(Iterable<PooledTransaction> byFee) {
         Iterator<PooledTransaction> walk = byFee.iterator();
-        while (tooLarge < MAX_TOO_LARGE && roomBytes >= CoinTransaction.MIN_BYTES) {
-            if (!unblocked.isEmpty()) {
-                take(unblocked.remove());
-            } else if (walk.hasNext()) {
-                PooledTransaction entry = walk.next();
+        PriorityQueue<PooledTransaction> unblocked = new PriorityQueue<>();
+        PooledTransaction walkedTo = null;
+        while (hasRoom() && (!unblocked.isEmpty() || walk.hasNext())) {
+            PooledTransaction entry = unblocked.poll();
+            if (entry == null) {
+                entry = walk.next();
                 walkedTo = entry;
-                if (isNext(entry)) {
-                    take(entry);
+                if (!isNext(entry)) {
+                    continue;
                 }
-            } else {
-                break;
+            }
+            PooledTransaction successor = take(entry);
+            if (successor != null && walkedTo != null && successor.compareTo(walkedTo) < 0) {
+                unblocked.add(successor);
             }
         }
         return chosen;
+    }
+
+    /** The order of rules 2: senders with equal fees take turns. The cost grows with the senders and the block. */
+    List<Transaction> inTurns(Collection<SenderQueue> senders) {
+        List<Turn> firsts = new ArrayList<>(senders.size());
+        for (SenderQueue queue : senders) {
+            PooledTransaction first = queue.pending(queue.account().nextNonce());
+            if (first != null) {
+                firsts.add(Turn.of(first, 0));
+            }
+        }
+        PriorityQueue<Turn> turns = new PriorityQueue<>(firsts);
+        while (hasRoom() && !turns.isEmpty()) {
+            Turn turn = turns.remove();
+            PooledTransaction successor = take(turn.entry());
+            if (successor != null) {
+                turns.add(Turn.of(
+                        successor,
+                        turn.bytesTaken() + turn.entry().transaction().size()));
+            }
+        }
+        return chosen;
+    }
+
+    /** The transactions of version 2 that were left out because they failed, at most one of each sender. */
+    List<PooledTransaction> failed() {
+        return failed;
+    }
+
+    private boolean hasRoom() {
+        return tooLarge < MAX_TOO_LARGE && roomBytes >= Transaction.SMALLEST_BYTES;
     }
 
     private boolean isNext(PooledTransaction entry) {
@@ -62,24 +125,28 @@ final class Selection {
                 && entry.nonce() == state.account(entry.queue().sender()).nextNonce();
     }
 
-    /** Selects a sender's next transaction. If it does not fit or fails, no later one of that sender is selected. */
-    private void take(PooledTransaction entry) {
-        if (entry.transaction().size() > roomBytes) {
+    /**
+     * Selects a sender's next transaction, and returns its pending successor. If it does not fit or fails, no later one
+     * of that sender is selected.
+     */
+    private @Nullable PooledTransaction take(PooledTransaction entry) {
+        Transaction transaction = entry.transaction();
+        // The size of a block already limits the work of coin payments.
+        int work = transaction instanceof AssetTransaction ? Workload.of(transaction) : 0;
+        if (transaction.size() > roomBytes || work > roomWork) {
             tooLarge++;
-            return;
+            return null;
         }
-        if (StateTransition.apply(entry.transaction(), new BlockContext(RulesVersion.COIN, 0, "" /* BRIDGE */), state)
-                instanceof ExecutionResult.Rejected) {
-            return;
+        roomWork -= work;
+        if (Projection.apply(transaction, context, state).isPresent()) {
+            if (transaction instanceof AssetTransaction) {
+                failed.add(entry);
+            }
+            return null;
         }
         tooLarge = 0;
-        chosen.add(entry.transaction());
-        roomBytes -= entry.transaction().size();
-        SenderQueue queue = entry.queue();
-        long next = entry.nonce() + 1;
-        PooledTransaction successor = next < queue.pendingEnd() ? queue.get(next) : null;
-        if (successor != null && walkedTo != null && successor.compareTo(walkedTo) < 0) {
-            unblocked.add(successor);
-        }
+        chosen.add(transaction);
+        roomBytes -= transaction.size();
+        return entry.queue().pending(entry.nonce() + 1);
     }
 }

@@ -3,6 +3,7 @@ package dev.rensa.node.mempool;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,11 @@ final class SenderQueue {
     /** The debits of everything pending; covered by the account once settled. */
     private Reservation reserved = Reservation.NONE;
 
+    /** How many of the transactions have version 2. */
+    private int assetCount;
+
+    private long revision;
+    private long servedAt;
     private volatile SenderView view;
 
     SenderQueue(AccountState account) {
@@ -69,6 +75,30 @@ final class SenderQueue {
         return entries.get(nonce);
     }
 
+    /** The transaction with a nonce, if it is pending. */
+    @Nullable
+    PooledTransaction pending(long nonce) {
+        return nonce < pendingEnd ? entries.get(nonce) : null;
+    }
+
+    boolean hasAssets() {
+        return assetCount > 0;
+    }
+
+    /** Changes whenever a transaction leaves. An addition does not change what the earlier transactions do. */
+    long revision() {
+        return revision;
+    }
+
+    /** The mempool's sequence number when a block last contained transactions of this sender. */
+    long servedAt() {
+        return servedAt;
+    }
+
+    void served(long sequence) {
+        servedAt = sequence;
+    }
+
     /** The one with the highest nonce; the queue must not be empty. */
     PooledTransaction last() {
         return entries.lastEntry().getValue();
@@ -96,7 +126,7 @@ final class SenderQueue {
      * leave. It therefore never displaces later transactions, and the check stays cheap for a long queue.
      */
     Reservation reservedExcept(long nonce) {
-        PooledTransaction present = nonce < pendingEnd ? entries.get(nonce) : null;
+        PooledTransaction present = pending(nonce);
         return present == null ? reserved : reserved.without(present.transaction());
     }
 
@@ -108,10 +138,13 @@ final class SenderQueue {
     @Nullable
     PooledTransaction put(PooledTransaction entry) {
         PooledTransaction replaced = entries.put(entry.nonce(), entry);
-        if (replaced == null) {
-            size++;
-        } else if (entry.nonce() < pendingEnd) {
-            reserved = reserved.without(replaced.transaction()).with(entry.transaction());
+        size++;
+        assetCount += entry.transaction() instanceof AssetTransaction ? 1 : 0;
+        if (replaced != null) {
+            countDeparture(replaced);
+            if (entry.nonce() < pendingEnd) {
+                reserved = reserved.without(replaced.transaction()).with(entry.transaction());
+            }
         }
         return replaced;
     }
@@ -122,7 +155,7 @@ final class SenderQueue {
             demoteLast();
         }
         if (entries.remove(entry.nonce()) != null) {
-            size--;
+            countDeparture(entry);
         }
     }
 
@@ -140,7 +173,7 @@ final class SenderQueue {
         }
         while (!entries.isEmpty() && entries.firstKey() < newAccount.nextNonce()) {
             PooledTransaction first = entries.pollFirstEntry().getValue();
-            size--;
+            countDeparture(first);
             if (first.nonce() < pendingEnd) {
                 reserved = reserved.without(first.transaction());
             }
@@ -170,6 +203,12 @@ final class SenderQueue {
             }
         }
         view = makeView();
+    }
+
+    private void countDeparture(PooledTransaction entry) {
+        size--;
+        assetCount -= entry.transaction() instanceof AssetTransaction ? 1 : 0;
+        revision++;
     }
 
     private boolean wasPending(long nonce) {

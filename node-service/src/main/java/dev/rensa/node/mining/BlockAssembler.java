@@ -18,7 +18,7 @@ public final class BlockAssembler {
      * @param miner the account that receives subsidy and fees
      */
     public static BlockDraft draft(HeaderTemplate template, int maxBlockBytes, Mempool mempool, PublicKey miner) {
-        return new BlockDraft(template, mempool.select(maxBlockBytes), maxBlockBytes, miner);
+        return new BlockDraft(template, mempool.select(maxBlockBytes, template), maxBlockBytes, miner);
     }
 
     /** A draft, completed at once. */

@@ -158,7 +158,7 @@ class BadInputTest {
 
     @Test
     void shouldRefuseABodyOverTheLimit() {
-        expectProblem(submitJson("{\"memo\":\"" + "x".repeat(20_000) + "\"}"), 413, "body-too-large");
+        expectProblem(submitJson("{\"memo\":\"" + "x".repeat(200_000) + "\"}"), 413, "body-too-large");
     }
 
     @Test
@@ -166,7 +166,7 @@ class BadInputTest {
         RestAssured.given()
                 .urlEncodingEnabled(false)
                 .contentType("application/json")
-                .body("{\"memo\":\"" + "x".repeat(20_000) + "\"}")
+                .body("{\"memo\":\"" + "x".repeat(200_000) + "\"}")
                 .post("/transactions%2F;a=b")
                 .then()
                 .statusCode(413);
@@ -175,9 +175,9 @@ class BadInputTest {
     /** A body in chunks does not say beforehand how long it is. */
     @ParameterizedTest
     @CsvSource({
-        "/transactions, application/json, 40000",
-        "/transactions%2F;a=b, application/json, 40000",
-        "/transactions, application/octet-stream, 40000",
+        "/transactions, application/json, 160000",
+        "/transactions%2F;a=b, application/json, 160000",
+        "/transactions, application/octet-stream, 160000",
         "/transactions/batch, application/octet-stream, 17000000"
     })
     void shouldRefuseABodyThatGrowsBeyondTheLimit(String path, String type, int bytes) throws IOException {

@@ -1,6 +1,7 @@
 package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,22 @@ public record BatchView(int accepted, int rejected, List<RejectedView> rejection
      * @param index position in the batch, from 0
      * @param id its id, when it could be read
      * @param code the reason code
+     * @param operation position of the operation that caused it, from 0; absent if no single operation did
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record RejectedView(int index, @Nullable String id, String code, String detail) {}
+    public record RejectedView(
+            int index,
+            @Nullable String id,
+            String code,
+            String detail,
+            @Nullable Integer operation) {
+
+        public RejectedView(int index, @Nullable String id, String code, String detail) {
+            this(index, id, code, detail, null);
+        }
+
+        public static RejectedView of(int index, @Nullable String id, Rejection rejection) {
+            return new RejectedView(index, id, rejection.reason().code(), rejection.detail(), rejection.operation());
+        }
+    }
 }

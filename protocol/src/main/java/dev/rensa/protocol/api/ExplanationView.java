@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param height height of the tip that this was read at
  * @param validUntil last height at which it may be mined; absent when it has none or is not known any more
  * @param blocksLeft how many blocks may still include it, if it has a last height
+ * @param validUntilMillis the latest time of a block that may contain it, if it waits and has such a deadline
+ * @param operation position of the operation for which it left or was refused, from 0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ExplanationView(
@@ -31,7 +33,25 @@ public record ExplanationView(
         @Nullable MinedAt mined,
         @Nullable Place pending,
         @Nullable Lack queued,
-        @Nullable Departure gone) {
+        @Nullable Departure gone,
+        @Nullable Long validUntilMillis,
+        @Nullable Integer operation) {
+
+    /** The explanation of a coin payment. */
+    public ExplanationView(
+            String id,
+            String state,
+            String code,
+            String summary,
+            long height,
+            @Nullable Long validUntil,
+            @Nullable Long blocksLeft,
+            @Nullable MinedAt mined,
+            @Nullable Place pending,
+            @Nullable Lack queued,
+            @Nullable Departure gone) {
+        this(id, state, code, summary, height, validUntil, blocksLeft, mined, pending, queued, gone, null, null);
+    }
 
     /**
      * Where it is mined.

@@ -2,6 +2,7 @@ package dev.rensa.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.HexFormat;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signed transaction as JSON: either {@code raw}, its canonical bytes in hexadecimal, or all the other fields. The
  * additional fields of a {@link TransactionView} are ignored, so one node's response can be submitted to another.
+ * A transaction of version 2 has only the form {@code raw}.
  *
  * <p>It has no constraints: the node checks it while it builds the transaction, because submission must be cheap.
  *
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonIgnoreProperties({"id", "size", "state", "block", "height", "index", "confirmations", "missingNonce", "final"})
 public record TransactionRequest(
-        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$") @Nullable
+        @Schema(pattern = "^([0-9a-fA-F]{2}){167,423}$|^02[0-9a-fA-F]{252,}$") @Nullable
         String raw,
 
         @Schema(pattern = "^[0-9a-fA-F]{8}$") @Nullable String networkId,
@@ -44,8 +46,11 @@ public record TransactionRequest(
         return new TransactionRequest(rawHex, null, null, null, null, null, null, null, null, null);
     }
 
-    /** A request that carries the fields. An empty memo and a {@code validUntil} of 0 are left out. */
-    public static TransactionRequest of(Transaction transaction, String addressPrefix) {
+    /** A request with the fields of a coin payment, without an empty memo or a {@code validUntil} of 0; else raw. */
+    public static TransactionRequest of(Transaction signed, String addressPrefix) {
+        if (!(signed instanceof CoinTransaction transaction)) {
+            return ofRaw(HexFormat.of().formatHex(signed.toBytes()));
+        }
         return new TransactionRequest(
                 null,
                 HexFormat.of().toHexDigits(transaction.networkId()),

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.util.HexFormat;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction and its state.
+ * A transaction and its state. One of version 2 moves no coins except its fee. Its {@code amount} and
+ * {@code validUntil} are 0, its {@code recipient} is the sender, and its {@code memo} is empty.
  *
  * @param networkId first four bytes of block 0's hash, eight hexadecimal digits
  * @param amount in mon
@@ -26,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param confirmations blocks from that one to the tip, itself included; 0 unless mined
  * @param missingNonce the sender's lowest nonce that is not minable yet, which a queued transaction waits for
  * @param isFinal whether nothing can undo it any more; never true where blocks are mined
+ * @param version 2 for operations on assets; absent for a coin payment
+ * @param operations of version 2, in their order
+ * @param validUntilMillis of version 2: the latest time of a block that may contain it, 0 for no limit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TransactionView(
@@ -46,7 +54,10 @@ public record TransactionView(
         @Nullable Integer index,
         long confirmations,
         @Nullable Long missingNonce,
-        @JsonProperty("final") boolean isFinal) {
+        @JsonProperty("final") boolean isFinal,
+        @Nullable Integer version,
+        @Nullable List<OperationView> operations,
+        @Nullable Long validUntilMillis) {
 
     /** A transaction that no canonical block holds. */
     public static TransactionView of(
@@ -76,16 +87,18 @@ public record TransactionView(
             long confirmations,
             @Nullable Long missingNonce,
             boolean isFinal) {
+        CoinTransaction coin = transaction instanceof CoinTransaction it ? it : null;
+        AssetTransaction assets = transaction instanceof AssetTransaction it ? it : null;
         return new TransactionView(
                 transaction.id().toHex(),
                 HexFormat.of().toHexDigits(transaction.networkId()),
                 new Address(addressPrefix, transaction.sender()).toString(),
                 transaction.nonce(),
-                new Address(addressPrefix, transaction.recipient()).toString(),
-                transaction.amount().mon(),
+                new Address(addressPrefix, coin == null ? transaction.sender() : coin.recipient()).toString(),
+                coin == null ? 0 : coin.amount().mon(),
                 transaction.fee().mon(),
-                transaction.validUntil(),
-                transaction.memo(),
+                coin == null ? 0 : coin.validUntil(),
+                coin == null ? "" : coin.memo(),
                 transaction.signature().toHex(),
                 transaction.size(),
                 state,
@@ -94,6 +107,15 @@ public record TransactionView(
                 index,
                 confirmations,
                 missingNonce,
-                isFinal);
+                isFinal,
+                assets == null ? null : AssetTransaction.VERSION,
+                assets == null ? null : operations(assets, addressPrefix),
+                assets == null ? null : assets.validUntilMillis());
+    }
+
+    private static List<OperationView> operations(AssetTransaction transaction, String addressPrefix) {
+        return transaction.operations().stream()
+                .map(operation -> OperationView.of(operation, addressPrefix))
+                .toList();
     }
 }

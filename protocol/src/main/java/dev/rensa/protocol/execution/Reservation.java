@@ -1,9 +1,7 @@
 package dev.rensa.protocol.execution;
 
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
-import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
 
 /**
@@ -36,16 +34,6 @@ public record Reservation(Amount debits) {
     /** The balance that is not reserved. The sender must cover the reservation. */
     public Amount available(AccountState sender) {
         return sender.balance().minus(debits);
-    }
-
-    /**
-     * Applies one more transaction of the sender to the balance that is not reserved, as if its nonce were next. Other
-     * accounts count as empty, because no rule depends on them.
-     */
-    public ExecutionResult tryOut(Transaction transaction, AccountState sender) {
-        StateOverlay state = new StateOverlay(StateKey::absent);
-        state.put(new AccountState(sender.key(), available(sender), transaction.nonce()));
-        return StateTransition.apply(transaction, new BlockContext(RulesVersion.COIN, 0, ""), state);
     }
 
     private static Amount debitsOf(Transaction transaction) {

@@ -30,7 +30,10 @@ class TransactionViewTest {
             null,
             0,
             6L,
-            false);
+            false,
+            null,
+            null,
+            null);
 
     @Test
     void shouldShowTheNetworkAsStatusDoes() throws JsonProcessingException {

@@ -275,8 +275,8 @@ public interface NodeConfig {
     /** Bounds of the REST API; {@code quarkus.http.limits.max-body-size} bounds batches in bytes. */
     interface Api {
 
-        /** Largest body of a single transaction, in bytes. A transaction must fit as hexadecimal digits in JSON. */
-        @WithDefault("16384")
+        /** Largest body of a single transaction, in bytes. The default fits the largest one as hexadecimal digits. */
+        @WithDefault("131072")
         @Range(min = 4 * CoinTransaction.MAX_BYTES, max = 1 << 20)
         int maxTransactionBody();
 

@@ -10,7 +10,6 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
@@ -54,7 +53,7 @@ final class CompactBlockMessages {
         ShortIds ids = ShortIds.read(reader, Block.MAX_TRANSACTIONS);
         List<Prefilled> prefilled = reader.readList(
                 Block.MAX_TRANSACTIONS - ids.size(),
-                Integer.BYTES + CoinTransaction.MIN_BYTES,
+                Integer.BYTES + Transaction.SMALLEST_BYTES,
                 r -> new Prefilled(r.readU31(), Transaction.read(r)));
         requireAscending(prefilled.stream().mapToInt(Prefilled::index).toArray(), ids.size() + prefilled.size());
         return new CompactBlock(header, work, salt, ids, prefilled);

@@ -26,6 +26,7 @@ import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.util.Arrays;
@@ -54,6 +55,7 @@ public enum FrameType {
 
     ANNOUNCE_TRANSACTIONS(32, TransactionMessages.ANNOUNCEMENT, list(MAX_TRANSACTIONS, ShortIds.BYTES), NOTICE),
     GET_TRANSACTIONS(33, TransactionMessages.REQUEST, list(MAX_TRANSACTIONS, ShortIds.BYTES), request(WorkCost.USUAL)),
+    /** Larger transactions fit too, because senders close a message at half of this limit. */
     TRANSACTIONS(
             34,
             TransactionMessages.ANSWER,
@@ -255,6 +257,6 @@ public enum FrameType {
     private static MessageSizeLimit ofTransactions(int bytes, int bytesPerTransaction) {
         return new MessageSizeLimit(
                 bytes + Block.MAX_TRANSACTIONS * bytesPerTransaction,
-                maxBlockBytes -> bytes + maxBlockBytes / CoinTransaction.MIN_BYTES * bytesPerTransaction);
+                maxBlockBytes -> bytes + maxBlockBytes / Transaction.SMALLEST_BYTES * bytesPerTransaction);
     }
 }

@@ -7,7 +7,6 @@ import dev.rensa.node.peer.message.Message.TransactionsGone;
 import dev.rensa.node.peer.message.Message.WantRelay;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -31,7 +30,7 @@ final class TransactionMessages {
                     BodyCodec.within(MessageLimits.MAX_TRANSACTIONS, message.transactions()),
                     (w, transaction) -> transaction.write(w)),
             reader -> new Transactions(
-                    reader.readList(MessageLimits.MAX_TRANSACTIONS, CoinTransaction.MIN_BYTES, Transaction::read)),
+                    reader.readList(MessageLimits.MAX_TRANSACTIONS, Transaction.SMALLEST_BYTES, Transaction::read)),
             message -> sizeOf(message.transactions()));
 
     static final BodyCodec<WantRelay> WANT_RELAY = new BodyCodec<>(
