@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class SqlIndexStore implements IndexStore {
 
     /** A genesis may have a million accounts. As one batch they would need hundreds of megabytes. */
-    private static final int ALLOCATIONS_PER_BATCH = 10_000;
+    private static final int ENTRIES_PER_BATCH = 10_000;
 
     /** Ordered as queries access them, so that truncation cannot deadlock with a query. */
     private static final List<String> TABLES = List.of("index_cursor", "transfer", "block", "account");
@@ -85,9 +85,9 @@ public final class SqlIndexStore implements IndexStore {
     }
 
     private static void insertAllocations(Sql sql, List<Allocation> all) throws SQLException {
-        for (int first = 0; first < all.size(); first += ALLOCATIONS_PER_BATCH) {
+        for (int first = 0; first < all.size(); first += ENTRIES_PER_BATCH) {
             AccountChanges changes = new AccountChanges();
-            all.subList(first, Math.min(first + ALLOCATIONS_PER_BATCH, all.size()))
+            all.subList(first, Math.min(first + ENTRIES_PER_BATCH, all.size()))
                     .forEach(it -> changes.allocated(it.account(), it.amount().mon()));
             changes.add(sql);
         }

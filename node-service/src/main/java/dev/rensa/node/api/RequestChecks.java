@@ -30,6 +30,12 @@ final class RequestChecks {
         return new ProblemException(RejectionReason.MALFORMED_REQUEST, detail);
     }
 
+    static ProblemException stillImporting() {
+        return new ProblemException(
+                RejectionReason.NOT_READY,
+                "this node is still importing the accounts of a snapshot (see /status): use another node");
+    }
+
     static ProblemException notFound(String detail) {
         return new ProblemException(RejectionReason.NOT_FOUND, detail);
     }

@@ -31,6 +31,7 @@ import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The ledger of one node. It validates headers and blocks, follows the best branch, and serves reads.
@@ -82,7 +83,7 @@ public final class Chain implements ChainView {
         this.forkChoice = new ForkChoice(storage, headers, bodies, ledger, bestBranch, imports, maxReorganisationDepth);
         this.bodyIntake = new BodyIntake(headers, bodies, bodyRules, ledger, bestBranch, forkChoice);
         this.installer = new SnapshotInstaller(
-                genesis.allocations(), storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
+                genesis, storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
         this.branches = new BranchQueries(headers, ledger, bestBranch);
         if (!imports.isUnderWay()) {
             ledger.restoreStates();
@@ -363,6 +364,11 @@ public final class Chain implements ChainView {
     @Override
     public AccountAtHead accountAtHead(PublicKey key) {
         return ledger.accountAtHead(key);
+    }
+
+    @Override
+    public <T> Optional<T> atHead(Function<HeadState, T> reading) {
+        return ledger.atHead(reading);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.asset.Redemptions;
 import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.block.PreparedBlock;
@@ -81,7 +83,7 @@ public final class ChainAudit {
 
     /** Whether a snapshot join is in progress in a storage. Its accounts then match no block. */
     public static boolean isJoining(StorageReader storage) {
-        return storage.get(Column.META, StateImport.TARGET_KEY) != null;
+        return StateImport.isStoredIn(storage);
     }
 
     private HeaderRecord storedTip(byte[] key, String name) {
@@ -201,6 +203,7 @@ public final class ChainAudit {
         }
         StorageBatch batch = new StorageBatch();
         Ledger.stagePositions(block, batch);
+        Redemptions.stageConnected(block, replayed, scratch, batch);
         scratch.commit(batch);
         progress.at("blocks", block.height(), head.height());
     }
@@ -219,26 +222,24 @@ public final class ChainAudit {
         return undo == null ? Set.of() : new HashSet<>(Records.decodeUndo(undo));
     }
 
-    /** Compares the stored tables with the replayed ones. Returns how many accounts there are. */
-    public long compare() {
+    /** Compares the stored tables with the replayed ones. Checks the totals of assets, and counts. */
+    public StateCensus compare() {
         if (!replayed.head().hash().equals(head.hash())) {
             throw new StorageException("the canonical chain ends in "
                     + replayed.head().hash() + ", but the stored head is " + head.hash());
         }
         requireCanonical();
-        requireSame(Column.POSITIONS, "the index of transactions");
-        long accounts = requireSame(Column.ACCOUNTS, "the table of accounts");
+        requireSame(Column.POSITIONS, new byte[0], null, "the index of transactions");
+        requireSame(Column.ACCOUNTS, new byte[0], null, "the table of accounts");
+        requireSame(AssetIndex.COLUMN, AssetIndex.firstKey(), AssetIndex.endKey(), "the index of assets");
         requireStateRoots();
         requireBucketRoots();
-        return accounts;
+        return StateCensus.of(replayed.head(), audited);
     }
 
     /** Ignores rows above the head, which an aborted import may have left. */
     private void requireCanonical() {
-        String table = "the canonical index";
-        byte[] end = Records.height(head.height() + 1);
-        requireAll(scratch, audited, Column.CANONICAL, end, table, "is missing or different");
-        requireAll(audited, scratch, Column.CANONICAL, end, table, "is unexpected");
+        requireSame(Column.CANONICAL, new byte[0], Records.height(head.height() + 1), "the canonical index");
     }
 
     /**
@@ -272,23 +273,14 @@ public final class ChainAudit {
         });
     }
 
-    private long requireSame(Column column, String table) {
-        requireAll(scratch, audited, column, null, table, "is missing or different");
-        return requireAll(audited, scratch, column, null, table, "is unexpected");
-    }
-
-    /** Requires that every entry of one table, up to a key, is in the other; returns how many there are. */
-    private long requireAll(
-            StorageReader from,
-            StorageReader in,
-            Column column,
-            byte @Nullable [] end,
-            String table,
-            String otherwise) {
-        TableComparison comparison = new TableComparison(in, column, table, otherwise);
-        from.scan(column, new byte[0], end, comparison);
-        comparison.finish();
-        return comparison.entries;
+    /** Requires that a range of keys has the same rows in both storages. */
+    private void requireSame(Column column, byte[] from, byte @Nullable [] until, String table) {
+        TableComparison expected = new TableComparison(audited, column, table, "is missing or different");
+        scratch.scan(column, from, until, expected);
+        expected.finish();
+        TableComparison found = new TableComparison(scratch, column, table, "is unexpected");
+        audited.scan(column, from, until, found);
+        found.finish();
     }
 
     private final class TableComparison implements StorageReader.Visitor {

@@ -15,6 +15,7 @@ import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.StateReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Read access to the ledger from any thread. The state is that at the head. Each result is consistent, but the head may
@@ -59,6 +60,9 @@ public interface ChainView extends StateReader {
 
     /** An account and the head that it was read at, from the same state. */
     AccountAtHead accountAtHead(PublicKey key);
+
+    /** Reads several values from the state of one head; empty while a snapshot is being imported. */
+    <T> Optional<T> atHead(Function<HeadState, T> reading);
 
     /** The block at a height on the branch of the best header, whether its body is stored or not. */
     Optional<BlockEntry> bestAt(long height);

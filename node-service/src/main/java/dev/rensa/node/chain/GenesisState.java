@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.state.BucketTable;
@@ -13,20 +14,20 @@ import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.work.Work;
 import java.util.BitSet;
 import java.util.List;
 
-/** Writes block 0 and the allocations into an empty storage. */
+/** Writes block 0 and its state into an empty storage. */
 final class GenesisState {
     private static final byte[] NETWORK_KEY = {'n', 'e', 't', 'w', 'o', 'r', 'k'};
 
     private static final byte[] BEGUN_KEY = {'b', 'e', 'g', 'u', 'n'};
 
-    /** Allocations of one batch: there may be a million. */
-    static final int ALLOCATIONS_PER_BATCH = 10_000;
+    /** Entries of one batch: there may be a million. */
+    static final int ENTRIES_PER_BATCH = 10_000;
 
     private GenesisState() {}
 
@@ -41,7 +42,7 @@ final class GenesisState {
             // The network hash is written last, so after a crash the same values are written again. A marker of the
             // genesis is written first, so that allocations of different networks cannot be mixed.
             begin(block0.hash(), storage);
-            writeAllocations(genesis.allocations(), storage);
+            writeEntries(genesis.entries(), storage);
             storage.commit(block0Batch(block0));
             storage.sync();
         } else {
@@ -78,18 +79,19 @@ final class GenesisState {
         }
     }
 
-    private static void writeAllocations(List<Allocation> allocations, ChainStorage storage) {
-        for (int first = 0, row = 0; first < allocations.size(); first += ALLOCATIONS_PER_BATCH, row++) {
+    private static void writeEntries(List<StateEntry> entries, ChainStorage storage) {
+        for (int first = 0, row = 0; first < entries.size(); first += ENTRIES_PER_BATCH, row++) {
             StorageBatch batch = new StorageBatch();
-            int end = Math.min(first + ALLOCATIONS_PER_BATCH, allocations.size());
-            BucketTable.stageRow(row, stageAllocations(allocations.subList(first, end), batch), batch);
+            int end = Math.min(first + ENTRIES_PER_BATCH, entries.size());
+            BucketTable.stageRow(row, stage(entries.subList(first, end), batch), batch);
             storage.commit(batch);
         }
     }
 
-    /** Adds the accounts of allocations to a batch, and returns their buckets. */
-    static BitSet stageAllocations(List<Allocation> allocations, StorageBatch batch) {
-        return StoredEntries.stage(allocations.stream().map(Allocation::toState).toList(), batch);
+    /** Adds entries of block 0 and their indexes to a batch, and returns their buckets. */
+    static BitSet stage(List<StateEntry> entries, StorageBatch batch) {
+        AssetIndex.stage(entries, batch);
+        return StoredEntries.stage(entries, batch);
     }
 
     private static StorageBatch block0Batch(Block block0) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.asset.Redemptions;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.block.TransactionPosition;
@@ -8,7 +9,6 @@ import dev.rensa.node.chain.state.CheckpointState;
 import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.node.chain.state.StateRoots;
 import dev.rensa.node.chain.state.StateStore;
-import dev.rensa.node.chain.state.StoredEntries;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.HeaderRecord;
@@ -27,7 +27,6 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateEntry;
-import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
@@ -35,6 +34,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,9 +157,15 @@ final class Ledger {
             }
         }
         return storage.read(reader -> {
-            StateReader stored = entry -> StoredEntries.get(reader, entry);
-            return new ChainView.AccountAtHead(stored.account(key), readHead(reader));
+            HeadState stored = new HeadState(readHead(reader), reader);
+            return new ChainView.AccountAtHead(stored.account(key), stored.head());
         });
+    }
+
+    <T> Optional<T> atHead(Function<HeadState, T> reading) {
+        return storage.read(reader -> StateImport.isStoredIn(reader)
+                ? Optional.empty()
+                : Optional.of(reading.apply(new HeadState(readHead(reader), reader))));
     }
 
     private static ChainHead readHead(StorageReader reader) {
@@ -245,6 +251,7 @@ final class Ledger {
         update.replace(record.with(BlockState.CONNECTED, true));
         StorageBatch batch = update.batch();
         stagePositions(block, batch);
+        Redemptions.stageConnected(block, changes, storage, batch);
         batch.put(Column.UNDO, block.hash().toBytes(), Records.encodeUndo(changes.previous()))
                 .put(
                         Column.CANONICAL,
@@ -310,6 +317,7 @@ final class Ledger {
         block.transactions()
                 .forEach(transaction ->
                         batch.delete(Column.POSITIONS, transaction.id().toBytes()));
+        Redemptions.stageDisconnected(block, state, storage, batch);
         batch.delete(Column.UNDO, hash.toBytes()).delete(Column.CANONICAL, Records.height(block.height()));
         moveHead(update, restored, headers.require(block.header().parent()));
     }

@@ -3,12 +3,12 @@ package dev.rensa.node.chain;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.WriteGuard;
-import dev.rensa.protocol.genesis.Allocation;
+import dev.rensa.protocol.genesis.Genesis;
 import java.util.List;
 
 /** Moves the chain onto the state of a {@link StateImport}, or back to block 0. Writer thread only. */
 public final class SnapshotInstaller {
-    private final List<Allocation> allocations;
+    private final Genesis genesis;
     private final ChainStorage storage;
     private final HeaderTree headers;
     private final Ledger ledger;
@@ -19,7 +19,7 @@ public final class SnapshotInstaller {
     private final WriteGuard guard;
 
     SnapshotInstaller(
-            List<Allocation> allocations,
+            Genesis genesis,
             ChainStorage storage,
             HeaderTree headers,
             Ledger ledger,
@@ -28,7 +28,7 @@ public final class SnapshotInstaller {
             BodyIntake bodyIntake,
             StateImport imports,
             WriteGuard guard) {
-        this.allocations = allocations;
+        this.genesis = genesis;
         this.storage = storage;
         this.headers = headers;
         this.ledger = ledger;
@@ -70,14 +70,14 @@ public final class SnapshotInstaller {
     }
 
     /**
-     * Undoes an import, so that blocks can be applied from block 0. Each call restores a few thousand allocations. Once
+     * Undoes an import, so that blocks can be applied from block 0. Each call restores a few thousand entries. Once
      * started, it must be called until it is done. A crash leaves an empty import.
      *
      * @return whether it is done
      */
     public boolean undoImport() {
         return guard.writing(() -> {
-            boolean done = imports.undo(allocations);
+            boolean done = imports.undo(genesis.entries());
             if (done) {
                 ledger.accountsReplaced();
                 imports.ended();

@@ -1,7 +1,9 @@
 package dev.rensa.node.chain;
 
+import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.block.BlockState;
 import dev.rensa.node.chain.state.BucketTable;
+import dev.rensa.node.chain.state.IndexRebuild;
 import dev.rensa.node.chain.state.StoredEntries;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
@@ -9,11 +11,12 @@ import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.node.chain.storage.WriteGuard;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateEntry;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The caller must verify the data first. Writer thread only, except for {@link #isUnderWay}.
  */
 public final class StateImport {
-    static final byte[] TARGET_KEY = "import".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] TARGET_KEY = "import".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ROOTS_KEY = "import-roots".getBytes(StandardCharsets.US_ASCII);
 
     /** Rows of the canonical chain that one step of {@link #prepare} writes. */
@@ -62,8 +65,11 @@ public final class StateImport {
     /** The turn of the best branch for which the rows were prepared. */
     private long preparedBranch;
 
-    /** The number of genesis allocations restored so far. */
+    /** The number of entries of block 0 restored so far. */
     private int putBack;
+
+    /** Null until {@link #prepare} has begun with the present buckets. After a crash it begins again. */
+    private @Nullable IndexRebuild indexing;
 
     StateImport(ChainStorage storage, HeaderTree headers, BestBranch bestBranch, WriteGuard guard) {
         this.storage = storage;
@@ -90,6 +96,11 @@ public final class StateImport {
             BlockHash block = reader.readFixed(BlockHash.LENGTH, BlockHash::of);
             return new Progress(block, BitSet.valueOf(reader.readBytes(reader.remaining())));
         }
+    }
+
+    /** Whether a storage has an unfinished import. */
+    static boolean isStoredIn(StorageReader storage) {
+        return storage.get(Column.META, TARGET_KEY) != null;
     }
 
     /** Whether an import is in progress, so that the stored accounts match no block. From any thread. */
@@ -133,6 +144,7 @@ public final class StateImport {
             roots = newRoots;
             target = block;
             preparedHeight = 0;
+            indexing = null;
             putBack = 0;
             return block;
         });
@@ -206,14 +218,15 @@ public final class StateImport {
      *
      * @return whether all are restored and the import is discarded
      */
-    boolean undo(List<Allocation> allocations) {
+    boolean undo(List<StateEntry> entries) {
         StorageBatch batch = new StorageBatch();
         if (putBack == 0) {
             batch.deleteRange(Column.ACCOUNTS, Records.bucket(0), AFTER_ALL_KEYS);
+            AssetIndex.stageClear(storage, batch);
         }
-        int end = Math.min(putBack + GenesisState.ALLOCATIONS_PER_BATCH, allocations.size());
-        GenesisState.stageAllocations(allocations.subList(putBack, end), batch);
-        boolean all = end == allocations.size();
+        int end = Math.min(putBack + GenesisState.ENTRIES_PER_BATCH, entries.size());
+        GenesisState.stage(entries.subList(putBack, end), batch);
+        boolean all = end == entries.size();
         if (all) {
             batch.delete(Column.META, TARGET_KEY).delete(Column.META, ROOTS_KEY);
         } else {
@@ -222,6 +235,7 @@ public final class StateImport {
         }
         storage.commit(batch);
         done.clear();
+        indexing = null;
         putBack = all ? 0 : end;
         return all;
     }
@@ -238,8 +252,9 @@ public final class StateImport {
     }
 
     /**
-     * Writes the canonical index below the new head, a few thousand rows per call. The new head must be on the best
-     * branch. The rows are invisible until the head moves. The work restarts if the best branch changes.
+     * Writes the canonical index below the new head and the indexes of assets, a few thousand rows per call. All
+     * buckets must be stored, and the new head must be on the best branch. The rows are invisible until the head moves.
+     * The work restarts if the best branch changes.
      *
      * @return whether all are written
      */
@@ -260,10 +275,20 @@ public final class StateImport {
                 }
                 batch.put(Column.CANONICAL, Records.height(height), hash.toBytes());
             }
+            boolean indexed = stageIndexes(base, batch);
             storage.commit(batch);
             preparedHeight = end;
-            return end == base.height();
+            return end == base.height() && indexed;
         });
+    }
+
+    /** The rules of the imported state count, not those of the later header that commits to it. */
+    private boolean stageIndexes(HeaderRecord base, StorageBatch batch) {
+        if (indexing == null) {
+            AssetIndex.stageClear(storage, batch);
+            indexing = new IndexRebuild(storage);
+        }
+        return base.header().version() < RulesVersion.ASSETS || indexing.stageNext(batch);
     }
 
     /** Adds the changes that make the block the head. */

@@ -2,6 +2,7 @@ package dev.rensa.node.maintenance;
 
 import dev.rensa.node.chain.ChainAudit;
 import dev.rensa.node.chain.Consensus;
+import dev.rensa.node.chain.StateCensus;
 import dev.rensa.node.chain.storage.StorageException;
 import dev.rensa.node.store.Folders;
 import dev.rensa.node.store.RocksStorage;
@@ -85,10 +86,12 @@ public final class StoreCheck {
             audit.replay(block);
             transactions += block.transactions().size();
         });
-        long accounts = audit.compare();
+        StateCensus census = audit.compare();
+        String assets = census.assets() == 0 ? "" : ", " + census.assets() + " assets with " + census.lots() + " lots";
         progress.say("The store is consistent: " + headers + " headers, " + audit.headHeight()
-                + " blocks on the canonical chain with " + transactions + " transactions, " + accounts
-                + " accounts; signatures " + (signatures ? "checked." : "not checked (--signatures checks them too)."));
+                + " blocks on the canonical chain with " + transactions + " transactions, " + census.accounts()
+                + " accounts" + assets + "; signatures "
+                + (signatures ? "checked." : "not checked (--signatures checks them too)."));
     }
 
     /**

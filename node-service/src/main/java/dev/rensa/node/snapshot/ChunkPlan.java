@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks which buckets are stored or requested, and chooses the next ones to request. Writer thread only. */
 final class ChunkPlan {
 
-    /** Chunks that are asked for or being proved at once: about 16 MiB, at most 48. */
+    /** Chunks that are asked for or being proved at once: about 16 MiB, at most 112. */
     static final int MAX_OPEN = 16;
 
     private final BitSet done = new BitSet(BucketRoots.BUCKETS);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountProofView;
+import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
@@ -67,6 +68,22 @@ class AccountProofApiTest {
 
         assertThat(verify(answer, other)).isEmpty();
         ApiClient.expectProblem(get("/accounts/nonsense/proof"), 400, "invalid-address");
+    }
+
+    @Test
+    void shouldHaveNoLotsWhereBlocksAreMined() {
+        String lots = "/accounts/" + TestNetwork.address(37) + "/lots";
+
+        assertThat(get("/assets").statusCode(200).extract().asString()).isEqualTo("{\"assets\":[]}");
+        assertThat(get(lots).statusCode(200).extract().as(LotsView.class).lots())
+                .isEmpty();
+        for (String path : List.of("/assets/POINT", "/assets/POINT/statement.csv", lots + "/POINT/never/proof")) {
+            String detail = ApiClient.expectProblem(get(path), 404, "unknown-asset")
+                    .extract()
+                    .path("detail");
+            assertThat(detail).contains("this network has no assets");
+        }
+        ApiClient.expectProblem(get(lots + "?after=1"), 400, "malformed-request");
     }
 
     private static void assertFailsWhereverItIsTouched(String answer, PublicKey key) {

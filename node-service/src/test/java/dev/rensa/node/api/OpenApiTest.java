@@ -50,15 +50,24 @@ class OpenApiTest {
                 .forEach((name, operation) -> operation.path("parameters").forEach(parameter -> {
                     if (parameter.path("name").asText().equals("limit")) {
                         String path = name.substring("get ".length());
+                        String url = path.replace("{address}", TestNetwork.address(0));
                         long most = parameter.path("schema").path("maximum").longValue();
 
-                        get(path + "?limit=" + most).statusCode(200);
-                        get(path + "?limit=" + (most + 1)).statusCode(400);
+                        get(url + "?limit=" + most).statusCode(200);
+                        get(url + "?limit=" + (most + 1)).statusCode(400);
                         pages.add(path);
                     }
                 }));
 
-        assertThat(pages).containsExactlyInAnyOrder("/chain", "/chain/raw", "/headers", "/mempool", "/peers");
+        assertThat(pages)
+                .containsExactlyInAnyOrder(
+                        "/chain",
+                        "/chain/raw",
+                        "/headers",
+                        "/mempool",
+                        "/peers",
+                        "/assets",
+                        "/accounts/{address}/lots");
     }
 
     @Test

@@ -133,7 +133,7 @@ class ChainAuditTest {
         for (long height = 1; height <= audit.headHeight(); height++) {
             audit.replay(audit.block(height));
         }
-        return audit.compare();
+        return audit.compare().accounts();
     }
 
     private void audit(ChainStorage audited, AuditProgress progress) {

@@ -89,7 +89,7 @@ class StateImportTest {
 
     @Test
     void shouldBeAnImportOfWhichNothingIsHereAfterAKillInTheMiddleOfGoingBack() {
-        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_PER_BATCH);
+        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ENTRIES_PER_BATCH);
         storage = new InMemoryStorage();
         chain = open();
         begun = StoredState.accounts(storage);
@@ -112,7 +112,7 @@ class StateImportTest {
     @ParameterizedTest
     @CsvSource({"0, false", "0, true", "1, false", "1, true"})
     void shouldGoBackAfterAKillAtEachOfItsWrites(int writes, boolean stored) {
-        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ALLOCATIONS_PER_BATCH);
+        network = networkOf(StateImportTest::inLargeBucket, GenesisState.ENTRIES_PER_BATCH);
         storage = new InMemoryStorage();
         FaultyStorage faulty = new FaultyStorage(storage);
         chain = Chain.open(network.genesis(), faulty, 100);

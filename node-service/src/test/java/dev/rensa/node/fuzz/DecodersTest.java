@@ -21,7 +21,6 @@ class DecodersTest {
     /** The target that runs each class, or the decoders that it calls. */
     private static final Map<String, FuzzTarget> FUZZED = Map.ofEntries(
             entry("AccountCopy", FuzzTarget.BLOCK),
-            entry("AccountProofView", FuzzTarget.SNAPSHOT),
             entry("BackupFile", FuzzTarget.BACKUP_FILE),
             entry("Beacon", FuzzTarget.BEACON),
             entry("Block", FuzzTarget.BLOCK),
@@ -35,11 +34,20 @@ class DecodersTest {
             entry("MessageCodec", FuzzTarget.MESSAGE),
             entry("QuorumMessage", FuzzTarget.CONSENSUS),
             entry("Receipt", FuzzTarget.RECEIPT),
+            entry("StateProofView", FuzzTarget.SNAPSHOT),
             entry("SubmittedBatch", FuzzTarget.BATCH),
             entry("Transaction", FuzzTarget.TRANSACTION));
 
     private static final Set<String> READ_OWN_DATA = Set.of(
-            "Ballot", "Epochs", "Evidence", "MempoolFile", "OwnVotes", "Records", "ValidatorLab", "VotingConsensus");
+            "AssetIndex",
+            "Ballot",
+            "Epochs",
+            "Evidence",
+            "MempoolFile",
+            "OwnVotes",
+            "Records",
+            "ValidatorLab",
+            "VotingConsensus");
 
     @Test
     void shouldHaveATargetForEveryDecoderOfUntrustedBytes() throws IOException {

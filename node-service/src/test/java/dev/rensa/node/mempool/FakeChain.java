@@ -2,6 +2,7 @@ package dev.rensa.node.mempool;
 
 import dev.rensa.node.chain.Account;
 import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.HeadState;
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BranchTip;
 import dev.rensa.node.chain.block.ChainChange;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A ledger without rules or work. Tests add and undo blocks directly. */
 final class FakeChain implements ChainView {
@@ -185,6 +187,11 @@ final class FakeChain implements ChainView {
     @Override
     public AccountAtHead accountAtHead(PublicKey key) {
         return new AccountAtHead(account(key), head());
+    }
+
+    @Override
+    public <T> Optional<T> atHead(Function<HeadState, T> reading) {
+        throw new UnsupportedOperationException("the mempool reads no indexes");
     }
 
     @Override

@@ -4,12 +4,10 @@ import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * All entries of one bucket.
@@ -66,13 +64,9 @@ public record StateBucket(List<StateEntry> entries) {
         return MerkleTree.rootOfBytes(leaves());
     }
 
-    /** The account with this key, if it is here. */
-    public Optional<AccountState> find(PublicKey key) {
-        StateKey wanted = new AccountKey(key);
-        return entries.stream()
-                .filter(entry -> entry.stateKey().equals(wanted))
-                .findFirst()
-                .map(AccountState.class::cast);
+    /** The position of the entry with this key; -1 if it is not here. */
+    public int indexOf(StateKey key) {
+        return entries.stream().map(StateEntry::stateKey).toList().indexOf(key);
     }
 
     /** Whether all entries lie in this bucket, ascend by key, and exist. */

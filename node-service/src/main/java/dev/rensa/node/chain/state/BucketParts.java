@@ -2,11 +2,11 @@ package dev.rensa.node.chain.state;
 
 import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.merkle.MerkleProof;
 import dev.rensa.protocol.merkle.MerkleTree;
-import dev.rensa.protocol.state.AccountProof;
-import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StateProof;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,25 +44,21 @@ record BucketParts(List<byte[]> firstKeys, List<Hash> roots, int entries) {
         return new BucketParts(firstKeys, roots, entries);
     }
 
-    /** The proof that an account exists, if it does; only its part is read. */
-    Optional<AccountProof> prove(StorageReader reader, PublicKey key, List<Hash> statePath) {
+    /** The proof that an entry exists, if it does; only its part is read. */
+    Optional<StateProof> prove(StorageReader reader, StateKey key, List<Hash> statePath) {
         byte[] wanted = key.toBytes();
         int part = count() - 1;
         while (part > 0 && Arrays.compareUnsigned(from(part), wanted) > 0) {
             part--;
         }
-        StateBucket bucket = StoredEntries.range(reader, from(part), until(part, BucketRoots.bucketOf(key)));
-        int before = part * StateBucket.PART_ENTRIES;
-        return bucket.find(key)
-                .map(account -> new AccountProof.Present(
-                        account,
-                        MerkleTree.proveInPart(
-                                bucket.leaves(),
-                                before + bucket.entries().indexOf(account),
-                                entries,
-                                roots,
-                                StateBucket.PART_ENTRIES),
-                        statePath));
+        StateBucket bucket = StoredEntries.range(reader, from(part), until(part, key.bucket()));
+        int index = bucket.indexOf(key);
+        if (index < 0) {
+            return Optional.empty();
+        }
+        MerkleProof path = MerkleTree.proveInPart(
+                bucket.leaves(), part * StateBucket.PART_ENTRIES + index, entries, roots, StateBucket.PART_ENTRIES);
+        return Optional.of(new StateProof.Present(bucket.entries().get(index), path, statePath));
     }
 
     int count() {

@@ -4,10 +4,10 @@ import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.node.chain.storage.StorageSnapshot;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.state.AccountProof;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StateProof;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * All accounts after a block whose height is a multiple of the checkpoint interval. Any thread may read the state until
+ * All entries after a block whose height is a multiple of the checkpoint interval. Any thread may read the state until
  * newer states replace it.
  */
 public final class CheckpointState {
@@ -25,7 +25,7 @@ public final class CheckpointState {
     private static final int MAX_LARGE = 1_024;
 
     /**
-     * Maximum number of accounts in a proof of absence: 1.5 MiB of text. Only a deliberately filled bucket has more.
+     * Maximum number of entries in a proof of absence: 3.5 MiB of text for lots. Only a deliberately filled bucket has more.
      */
     public static final int MAX_SHOWN = StateBucket.PART_ENTRIES;
 
@@ -46,10 +46,10 @@ public final class CheckpointState {
     /**
      * The result of a proof request.
      *
-     * @param inBucket accounts in its bucket
-     * @param proof empty if there is no such account and its bucket has more than {@link #MAX_SHOWN}
+     * @param inBucket entries in its bucket
+     * @param proof empty if there is no such entry and its bucket has more than {@link #MAX_SHOWN}
      */
-    public record Proving(int inBucket, Optional<AccountProof> proof) {}
+    public record Proving(int inBucket, Optional<StateProof> proof) {}
 
     CheckpointState(BlockHash block, long height, BucketRoots roots, StorageSnapshot accounts) {
         this.block = block;
@@ -142,27 +142,27 @@ public final class CheckpointState {
     }
 
     /**
-     * Proves an account's state or its absence. A large bucket is loaded one part at a time.
+     * Proves an entry or its absence. A large bucket is loaded one part at a time.
      *
      * @return empty if the state is not kept any more
      */
-    public Optional<Proving> prove(PublicKey key) {
+    public Optional<Proving> prove(StateKey key) {
         return reading(reader -> {
-            int bucket = BucketRoots.bucketOf(key);
+            int bucket = key.bucket();
             return wholeBucket(reader, bucket)
                     .map(accounts -> shown(key, accounts))
                     .orElseGet(() -> proveInParts(reader, key, bucket));
         });
     }
 
-    private Proving proveInParts(StorageReader reader, PublicKey key, int bucket) {
+    private Proving proveInParts(StorageReader reader, StateKey key, int bucket) {
         BucketParts parts = parts(reader, bucket);
         return new Proving(parts.entries(), parts.prove(reader, key, roots.path(bucket)));
     }
 
-    private Proving shown(PublicKey key, StateBucket bucket) {
-        List<Hash> path = roots.path(BucketRoots.bucketOf(key));
-        return new Proving(bucket.entries().size(), Optional.of(AccountProof.of(key, bucket, path)));
+    private Proving shown(StateKey key, StateBucket bucket) {
+        List<Hash> path = roots.path(key.bucket());
+        return new Proving(bucket.entries().size(), Optional.of(StateProof.of(key, bucket, path)));
     }
 
     private <T> Optional<T> reading(Function<StorageReader, T> reading) {

@@ -1,5 +1,6 @@
 package dev.rensa.node.chain.state;
 
+import dev.rensa.node.chain.asset.AssetIndex;
 import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.SlotCache;
@@ -69,6 +70,7 @@ public final class StateStore implements StateReader {
     /** Adds changed entries to a batch, and returns their buckets. Call {@link #stored} once it is stored. */
     public BitSet stage(List<StateEntry> changed, StorageBatch batch) {
         BitSet buckets = StoredEntries.stage(changed, batch);
+        AssetIndex.stage(changed, batch);
         roots.stageTouched(buckets, batch);
         return buckets;
     }

@@ -53,7 +53,8 @@ public final class StoredEntries {
         return Arrays.copyOfRange(entry.toBytes(), key.length, entry.size());
     }
 
-    static StateEntry decode(byte[] key, byte[] value) {
+    /** The entry of a row. */
+    public static StateEntry decode(byte[] key, byte[] value) {
         return decode(leaf(key, value));
     }
 

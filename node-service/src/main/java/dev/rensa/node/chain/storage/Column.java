@@ -26,7 +26,7 @@ public enum Column {
     STATE_ROOTS("state-roots"),
     /** Hash of an invalid block → the rule it breaks. */
     REJECTIONS("rejections"),
-    /** Single values: network, head, best header. */
+    /** Single values: network, head, best header. Also the indexes of assets, see {@code chain.asset}. */
     META("meta");
 
     private final String label;

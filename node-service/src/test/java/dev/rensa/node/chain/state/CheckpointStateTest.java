@@ -11,10 +11,11 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.state.AccountProof;
+import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.BucketRoots;
 import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateProof;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,14 +42,17 @@ class CheckpointStateTest {
             numbers.set(accounts - 1);
 
             for (int number : numbers.stream().toArray()) {
-                state.prove(key(2 * number));
+                state.prove(new AccountKey(key(2 * number)));
                 rows.set(0);
-                CheckpointState.Proving proving = state.prove(key(2 * number)).orElseThrow();
+                CheckpointState.Proving proving =
+                        state.prove(new AccountKey(key(2 * number))).orElseThrow();
 
                 assertThat(proving.inBucket()).isEqualTo(accounts);
                 assertThat(proving.proof()
                                 .orElseThrow()
-                                .verify(key(2 * number), state.roots().stateRoot()))
+                                .verify(
+                                        new AccountKey(key(2 * number)),
+                                        state.roots().stateRoot()))
                         .as("%d of %d", number, accounts)
                         .contains(account(number));
                 assertThat(rows).hasValueLessThanOrEqualTo(PART);
@@ -70,19 +74,21 @@ class CheckpointStateTest {
     void shouldProveAnAbsenceByTheWholeBucketWhileItCanBeShown() {
         CheckpointState state = stateOf(CheckpointState.MAX_SHOWN);
         for (PublicKey nobody : List.of(key(1), key(2 * CheckpointState.MAX_SHOWN))) {
-            AccountProof proof = state.prove(nobody).orElseThrow().proof().orElseThrow();
+            StateProof proof =
+                    state.prove(new AccountKey(nobody)).orElseThrow().proof().orElseThrow();
 
-            assertThat(proof.verify(nobody, state.roots().stateRoot())).contains(AccountState.absent(nobody));
+            assertThat(proof.verify(new AccountKey(nobody), state.roots().stateRoot()))
+                    .contains(AccountState.absent(nobody));
         }
     }
 
     @Test
     void shouldNotReadAWholeBucketThatIsTooLargeToBeShown() {
         CheckpointState state = stateOf(CheckpointState.MAX_SHOWN + 1);
-        state.prove(key(1));
+        state.prove(new AccountKey(key(1)));
         rows.set(0);
 
-        CheckpointState.Proving proving = state.prove(key(1)).orElseThrow();
+        CheckpointState.Proving proving = state.prove(new AccountKey(key(1))).orElseThrow();
 
         assertThat(proving.inBucket()).isEqualTo(CheckpointState.MAX_SHOWN + 1);
         assertThat(proving.proof()).isEmpty();

@@ -92,6 +92,6 @@ class JoinedChainAuditTest {
         for (long height = audit.baseHeight() + 1; height <= audit.headHeight(); height++) {
             audit.replay(audit.block(height));
         }
-        return audit.compare();
+        return audit.compare().accounts();
     }
 }

@@ -8,6 +8,10 @@ import dev.rensa.node.peer.EncodedBodies;
 import dev.rensa.node.peer.MessageSamples;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.io.IOException;
@@ -57,6 +61,17 @@ class MessageCodecTest {
         byte[] payload = MessageCodec.encode(MessageSamples.all().get(kind));
 
         assertThat(HexFormat.of().formatHex(payload)).isEqualTo(vectors.getProperty(kind));
+    }
+
+    @Test
+    void shouldHaveRoomInAChunkForTheLargestEntries() {
+        int bucketBytes = Integer.BYTES + StateBucket.PART_ENTRIES * StateEntry.MAX_BYTES;
+        int emptyBytes = MessageCodec.encode(new Message.StateChunk(BlockHash.ZERO, 0, List.of())).length;
+
+        assertThat(emptyBytes
+                        + bucketBytes
+                        + Math.max(MessageLimits.CHUNK_FILL_BYTES, MessageLimits.MAX_BUCKET_PARTS * Hash.LENGTH))
+                .isLessThanOrEqualTo(FrameType.STATE_CHUNK.maximumBytes());
     }
 
     @Test

@@ -10,9 +10,11 @@ import dev.rensa.protocol.api.asset.AssetView;
 import dev.rensa.protocol.api.asset.AssetsPage;
 import dev.rensa.protocol.api.asset.LotsView;
 import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.proof.LotProofView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -20,7 +22,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +49,8 @@ public interface AssetApi {
     @Operation(summary = "A page of the assets with their totals, by symbol")
     AssetsPage assets(
             @QueryParam("after")
-                    @Schema(description = "`next` of the page before", pattern = AssetDefinition.SYMBOL_PATTERN)
+                    @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
+                    @Schema(description = "`next` of the page before")
                     @Nullable
                     String after,
             @QueryParam("limit") @DefaultValue("20") @Min(1) @Max(MAX_ASSETS) @PageSize int limit);
@@ -77,6 +83,19 @@ public interface AssetApi {
             @QueryParam("from") @FromDay @Nullable String from,
             @QueryParam("to") @ToDay @Nullable String to);
 
+    @GET
+    @Path("assets/{asset}/statement.csv")
+    @Produces("text/csv")
+    @Operation(summary = "The same statement as a table for spreadsheets")
+    @APIResponse(
+            responseCode = "200",
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)))
+    @APIResponse(responseCode = "404")
+    Response assetStatementCsv(
+            @PathParam("asset") @AssetName String asset,
+            @QueryParam("from") @FromDay @Nullable String from,
+            @QueryParam("to") @ToDay @Nullable String to);
+
     /** The standing for an asset comes on the page of its first lot, or on an earlier one. */
     @GET
     @Path("accounts/{address}/lots")
@@ -86,6 +105,27 @@ public interface AssetApi {
     LotsView lots(
             @PathParam("address") @AccountAddress String address,
             @QueryParam("asset") @AssetName @Nullable String asset,
-            @QueryParam("after") @Schema(description = "`next` of the page before") @Nullable String after,
+            @QueryParam("after")
+                    @Pattern(regexp = "^[0-9a-f]{64}([0-9a-f]{8})?$", message = "must be `next` of a page")
+                    @Schema(description = "`next` of the page before")
+                    @Nullable
+                    String after,
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_LOTS) @PageSize int limit);
+
+    /** It also proves that a lot does not exist. */
+    @GET
+    @Path("accounts/{address}/lots/{asset}/{lastDay}/proof")
+    @Operation(summary = "A lot at the latest committed checkpoint, with a Merkle proof against a header")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    @APIResponse(responseCode = "413")
+    LotProofView lotProof(
+            @PathParam("address") @AccountAddress String address,
+            @PathParam("asset") @AssetName String asset,
+            @PathParam("lastDay")
+                    @Schema(
+                            description = "The lot's last day, or `never`",
+                            pattern = "^(never|[0-9]{4}-[0-9]{2}-[0-9]{2})$",
+                            examples = "2027-03-31")
+                    String lastDay);
 }

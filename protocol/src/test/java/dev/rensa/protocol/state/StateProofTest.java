@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class AccountProofTest {
+class StateProofTest {
 
     private static final PublicKey FIRST = key("abcd01");
     private static final PublicKey SECOND = key("abcd02");
@@ -41,22 +41,26 @@ class AccountProofTest {
 
     @Test
     void shouldProveAnAccountThatExists() {
-        AccountProof proof = AccountProof.of(SECOND, bucket, roots.path(0xabcd));
+        StateProof proof = StateProof.of(new AccountKey(SECOND), bucket, roots.path(0xabcd));
 
-        assertThat(proof.verify(SECOND, roots.stateRoot())).contains(new AccountState(SECOND, Amount.ZERO, 4));
-        assertThat(proof.verify(FIRST, roots.stateRoot())).isEmpty();
-        assertThat(proof.verify(SECOND, BucketRoots.EMPTY.stateRoot())).isEmpty();
+        assertThat(proof.verify(new AccountKey(SECOND), roots.stateRoot()))
+                .contains(new AccountState(SECOND, Amount.ZERO, 4));
+        assertThat(proof.verify(new AccountKey(FIRST), roots.stateRoot())).isEmpty();
+        assertThat(proof.verify(new AccountKey(SECOND), BucketRoots.EMPTY.stateRoot()))
+                .isEmpty();
     }
 
     @Test
     void shouldProveThatAnAccountDoesNotExist() {
-        AccountProof proof = AccountProof.of(NOBODY, bucket, roots.path(0xabcd));
-        AccountProof emptyBucket = AccountProof.of(key("7777"), new StateBucket(List.of()), roots.path(0x7777));
+        StateProof proof = StateProof.of(new AccountKey(NOBODY), bucket, roots.path(0xabcd));
+        StateProof emptyBucket =
+                StateProof.of(new AccountKey(key("7777")), new StateBucket(List.of()), roots.path(0x7777));
 
-        assertThat(proof.verify(NOBODY, roots.stateRoot())).contains(AccountState.absent(NOBODY));
-        assertThat(proof.verify(FIRST, roots.stateRoot())).isEmpty();
-        assertThat(proof.verify(ELSEWHERE, roots.stateRoot())).isEmpty();
-        assertThat(emptyBucket.verify(key("7777"), roots.stateRoot())).contains(AccountState.absent(key("7777")));
+        assertThat(proof.verify(new AccountKey(NOBODY), roots.stateRoot())).contains(AccountState.absent(NOBODY));
+        assertThat(proof.verify(new AccountKey(FIRST), roots.stateRoot())).isEmpty();
+        assertThat(proof.verify(new AccountKey(ELSEWHERE), roots.stateRoot())).isEmpty();
+        assertThat(emptyBucket.verify(new AccountKey(key("7777")), roots.stateRoot()))
+                .contains(AccountState.absent(key("7777")));
     }
 
     @Test
@@ -65,31 +69,33 @@ class AccountProofTest {
         StateBucket shortened = new StateBucket(List.of(bucket.entries().getFirst()));
         StateBucket reversed = new StateBucket(bucket.entries().reversed());
 
-        assertThat(new AccountProof.Absent(shortened, path).verify(SECOND, roots.stateRoot()))
+        assertThat(new StateProof.Absent(shortened, path).verify(new AccountKey(SECOND), roots.stateRoot()))
                 .isEmpty();
-        assertThat(new AccountProof.Absent(reversed, path).verify(NOBODY, roots.stateRoot()))
+        assertThat(new StateProof.Absent(reversed, path).verify(new AccountKey(NOBODY), roots.stateRoot()))
                 .isEmpty();
-        assertThat(new AccountProof.Absent(bucket, path.subList(0, 15)).verify(NOBODY, roots.stateRoot()))
+        assertThat(new StateProof.Absent(bucket, path.subList(0, 15)).verify(new AccountKey(NOBODY), roots.stateRoot()))
                 .isEmpty();
     }
 
     @Test
     void shouldNotBelieveAnotherBalanceNonceOrPath() {
-        AccountProof.Present proof = (AccountProof.Present) AccountProof.of(FIRST, bucket, roots.path(0xabcd));
+        StateProof.Present proof =
+                (StateProof.Present) StateProof.of(new AccountKey(FIRST), bucket, roots.path(0xabcd));
         List<Hash> wrongPath = new ArrayList<>(proof.statePath());
         wrongPath.set(7, Hash.ZERO);
-        List<AccountProof> tampered = List.of(
-                new AccountProof.Present(
+        List<StateProof> tampered = List.of(
+                new StateProof.Present(
                         new AccountState(FIRST, Amount.ofCoins(4), 0), proof.inBucket(), proof.statePath()),
-                new AccountProof.Present(
+                new StateProof.Present(
                         new AccountState(FIRST, Amount.ofCoins(3), 1), proof.inBucket(), proof.statePath()),
-                new AccountProof.Present(
-                        proof.account(), new MerkleProof(1, 2, proof.inBucket().path()), proof.statePath()),
-                new AccountProof.Present(proof.account(), new MerkleProof(0, 1, List.of()), proof.statePath()),
-                new AccountProof.Present(proof.account(), proof.inBucket(), wrongPath));
+                new StateProof.Present(
+                        proof.entry(), new MerkleProof(1, 2, proof.inBucket().path()), proof.statePath()),
+                new StateProof.Present(proof.entry(), new MerkleProof(0, 1, List.of()), proof.statePath()),
+                new StateProof.Present(proof.entry(), proof.inBucket(), wrongPath));
 
         assertThat(tampered)
-                .allSatisfy(t -> assertThat(t.verify(FIRST, roots.stateRoot())).isEmpty());
+                .allSatisfy(t -> assertThat(t.verify(new AccountKey(FIRST), roots.stateRoot()))
+                        .isEmpty());
     }
 
     @Test

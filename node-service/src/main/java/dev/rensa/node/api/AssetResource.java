@@ -1,0 +1,76 @@
+package dev.rensa.node.api;
+
+import dev.rensa.node.api.asset.AssetViews;
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.chain.LedgerClock;
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.proof.LotProofView;
+import dev.rensa.protocol.api.route.AssetApi;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.service.books.StatementCsv;
+import jakarta.ws.rs.core.Response;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Serves assets, statements and lots at the head of the chain, and proofs of lots at the latest committed checkpoint. */
+public class AssetResource implements AssetApi {
+
+    private final ChainView chain;
+    private final LedgerClock clock;
+    private final String addressPrefix;
+
+    public AssetResource(ChainView chain, LedgerClock clock) {
+        this.chain = chain;
+        this.clock = clock;
+        this.addressPrefix = chain.genesis().addressPrefix();
+    }
+
+    @Override
+    public AssetsPage assets(@Nullable String after, int limit) {
+        return read(views -> views.assets(after, limit));
+    }
+
+    @Override
+    public AssetView asset(String asset) {
+        return read(views -> views.asset(asset));
+    }
+
+    @Override
+    public AssetDaysView assetDays(String asset, @Nullable String from, @Nullable String to) {
+        return read(views -> views.days(asset, from, to));
+    }
+
+    @Override
+    public StatementView assetStatement(String asset, @Nullable String from, @Nullable String to) {
+        return read(views -> views.statement(asset, from, to));
+    }
+
+    @Override
+    public Response assetStatementCsv(String asset, @Nullable String from, @Nullable String to) {
+        return StatementCsv.response(read(views -> views.statement(asset, from, to)));
+    }
+
+    @Override
+    public LotsView lots(String address, @Nullable String asset, @Nullable String after, int limit) {
+        PublicKey holder = RequestChecks.account(address, addressPrefix);
+        return read(views -> views.lots(holder, asset, after, limit));
+    }
+
+    @Override
+    public LotProofView lotProof(String address, String asset, String lastDay) {
+        PublicKey holder = RequestChecks.account(address, addressPrefix);
+        LotKey lot = read(views -> views.lotKey(holder, asset, lastDay));
+        CheckpointProof found = CheckpointProof.of(lot, chain);
+        return LotProofView.of(lot, addressPrefix, found.height(), found.header(), found.proof());
+    }
+
+    private <T> T read(Function<AssetViews, T> answer) {
+        return chain.atHead(state -> answer.apply(new AssetViews(state, addressPrefix, clock.timeMillis())))
+                .orElseThrow(RequestChecks::stillImporting);
+    }
+}

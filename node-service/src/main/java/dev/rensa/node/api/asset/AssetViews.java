@@ -1,0 +1,236 @@
+package dev.rensa.node.api.asset;
+
+import dev.rensa.node.chain.HeadState;
+import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.AssetsPage;
+import dev.rensa.protocol.api.asset.DefinitionView;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.StatementView;
+import dev.rensa.protocol.api.asset.TotalsView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.AssetCalendar;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.CalendarKey;
+import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.Standing;
+import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.service.http.ProblemException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the answers about assets from one state and one ledger time. */
+public final class AssetViews {
+
+    /** The most shops of a statement. With their addresses they take about 1 MB. */
+    private static final int MAX_SHOPS = 10_000;
+
+    private static final int NOT_FOUND = 404;
+
+    private final HeadState state;
+    private final String addressPrefix;
+    private final long height;
+    private final long timeMillis;
+
+    /**
+     * Prepares answers.
+     *
+     * @param clockMillis the ledger clock. Lots expire by it, also while no block is made
+     */
+    public AssetViews(HeadState state, String addressPrefix, long clockMillis) {
+        this.state = state;
+        this.addressPrefix = addressPrefix;
+        this.height = state.head().height();
+        this.timeMillis = Math.max(clockMillis, state.head().header().timestampMillis());
+    }
+
+    public AssetsPage assets(@Nullable String after, int limit) {
+        List<AssetState> found = state.assets(after == null ? "" : after, limit + 1);
+        return new AssetsPage(
+                found.stream().limit(limit).map(this::view).toList(),
+                found.size() > limit ? found.get(limit - 1).definition().symbol() : null);
+    }
+
+    public AssetView asset(String name) {
+        return view(require(name));
+    }
+
+    private AssetView view(AssetState asset) {
+        return new AssetView(
+                asset.id().toHex(),
+                DefinitionView.of(asset.definition(), addressPrefix),
+                address(asset.issuer()),
+                TotalsView.of(AssetCalendar.at(timeMillis, asset, state)),
+                today(asset).toString(),
+                height,
+                timeMillis);
+    }
+
+    public AssetDaysView days(String name, @Nullable String from, @Nullable String to) {
+        AssetState asset = require(name);
+        DayRange range = DayRange.ofCalendar(from, to, today(asset));
+        List<AssetDaysView.DayFigures> days = new ArrayList<>();
+        addDays(
+                asset.id(),
+                CalendarKey.LEVELS - 1,
+                range.from().number(),
+                range.to().number(),
+                days);
+        return new AssetDaysView(
+                asset.id().toHex(),
+                range.from().toString(),
+                range.to().toString(),
+                today(asset).toString(),
+                TotalsView.of(AssetCalendar.atStartOf(range.from(), asset.id(), state)),
+                days);
+    }
+
+    /** Descends only into sums that are not empty, so the work is limited by the days that have figures. */
+    private void addDays(AssetId asset, int level, int first, int last, List<AssetDaysView.DayFigures> days) {
+        int shift = CalendarKey.LEVEL_BITS * level;
+        for (int index = first >> shift; index <= last >> shift; index++) {
+            CalendarSum sum = (CalendarSum) state.entry(new CalendarKey(asset, level, index));
+            if (sum.isEmpty()) {
+                continue;
+            }
+            if (level == 0) {
+                days.add(new AssetDaysView.DayFigures(
+                        new Day(index).toString(), sum.issued(), sum.redeemed(), sum.due()));
+            } else {
+                addDays(
+                        asset,
+                        level - 1,
+                        Math.max(first, index << shift),
+                        Math.min(last, ((index + 1) << shift) - 1),
+                        days);
+            }
+        }
+    }
+
+    public StatementView statement(String name, @Nullable String from, @Nullable String to) {
+        AssetState asset = require(name);
+        Day today = today(asset);
+        DayRange range = DayRange.ofStatement(from, to, today);
+        // What is due today or later has not expired yet.
+        AssetTotals now = AssetCalendar.at(timeMillis, asset, state);
+        AssetTotals opening =
+                today.isBefore(range.from()) ? now : AssetCalendar.atStartOf(range.from(), asset.id(), state);
+        AssetTotals closing = range.to().isBefore(today) ? AssetCalendar.atEndOf(range.to(), asset.id(), state) : now;
+        long redeemed = closing.redeemed() - opening.redeemed();
+        List<StatementView.ShopView> shops =
+                shops(asset.id(), range.from(), range.to().isBefore(today) ? range.to() : today);
+        return new StatementView(
+                asset.id().toHex(),
+                DefinitionView.of(asset.definition(), addressPrefix),
+                range.from().toString(),
+                range.to().toString(),
+                range.to()
+                        .isBefore(asset.definition().dayAt(state.head().header().timestampMillis())),
+                TotalsView.of(opening),
+                TotalsView.of(closing),
+                closing.issued() - opening.issued(),
+                redeemed,
+                closing.expired() - opening.expired(),
+                shops,
+                redeemed
+                        - shops.stream()
+                                .mapToLong(StatementView.ShopView::redeemed)
+                                .sum(),
+                height,
+                timeMillis);
+    }
+
+    private List<StatementView.ShopView> shops(AssetId asset, Day from, Day to) {
+        return state.redemptions(asset, from, to).entrySet().stream()
+                .sorted(Map.Entry.<PublicKey, Long>comparingByValue()
+                        .reversed()
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .limit(MAX_SHOPS)
+                .map(shop -> new StatementView.ShopView(address(shop.getKey()), shop.getValue()))
+                .toList();
+    }
+
+    /**
+     * A page of an account's lots and standings.
+     *
+     * @param after hexadecimal digits
+     */
+    public LotsView lots(PublicKey holder, @Nullable String name, @Nullable String after, int limit) {
+        AssetId only = name == null ? null : require(name).id();
+        List<HashedEntry> found =
+                state.holdings(holder, only, HexFormat.of().parseHex(after == null ? "" : after), limit + 1);
+        Map<AssetId, Day> today = new HashMap<>();
+        List<LotsView.LotView> lots = new ArrayList<>();
+        List<LotsView.StandingView> standings = new ArrayList<>();
+        for (HashedEntry entry : found.subList(0, Math.min(limit, found.size()))) {
+            if (entry instanceof Lot(LotKey key, long amount)) {
+                Day day = today.computeIfAbsent(key.asset(), asset -> today(state.requireAsset(asset)));
+                lots.add(new LotsView.LotView(
+                        key.asset().toHex(),
+                        key.lastDay().toText(),
+                        amount,
+                        key.lastDay().isBefore(day)));
+            } else if (entry instanceof Standing(StandingKey key, boolean member, boolean frozen)) {
+                standings.add(new LotsView.StandingView(key.asset().toHex(), member, frozen));
+            }
+        }
+        return new LotsView(
+                address(holder),
+                state.knows(holder),
+                state.account(holder).nextNonce(),
+                lots,
+                standings,
+                found.size() > limit ? HexFormat.of().formatHex(AssetIndex.position(found.get(limit - 1))) : null,
+                height,
+                timeMillis);
+    }
+
+    /** The lot that a request names. */
+    public LotKey lotKey(PublicKey holder, String name, String lastDay) {
+        return new LotKey(
+                holder, require(name).id(), lastDay.equals("never") ? Day.NEVER : DayRange.day("lastDay", lastDay));
+    }
+
+    private AssetState require(String name) {
+        Optional<AssetState> asset =
+                name.matches(TextFormats.HASH) ? state.asset(AssetId.fromHex(name)) : state.asset(name);
+        // The reason has another status when a transaction is refused for it.
+        return asset.orElseThrow(() ->
+                new ProblemException(Problem.of(NOT_FOUND, RejectionReason.UNKNOWN_ASSET.code(), whyUnknown(name))));
+    }
+
+    private String whyUnknown(String name) {
+        if (state.head().header().version() < RulesVersion.ASSETS) {
+            return "this network has no assets: they need a quorum network with rules 2, and the last block has rules 1";
+        }
+        return AssetDefinition.isSymbol(name) || name.matches(TextFormats.HASH)
+                ? "there is no asset " + name + "; /assets lists them"
+                : "no asset has this name: give a symbol in capitals, such as POINT, or an id of 64 hexadecimal digits";
+    }
+
+    private Day today(AssetState asset) {
+        return asset.definition().dayAt(timeMillis);
+    }
+
+    private String address(PublicKey key) {
+        return new Address(addressPrefix, key).toString();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.rensa.node.chain;
+
+import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.asset.Redemptions;
+import dev.rensa.node.chain.block.ChainHead;
+import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StateReader;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The head, its state and the indexes of its assets, all from one moment. Valid during {@link ChainView#atHead}. */
+public final class HeadState implements StateReader {
+
+    private final ChainHead head;
+    private final StorageReader storage;
+
+    HeadState(ChainHead head, StorageReader storage) {
+        this.head = head;
+        this.storage = storage;
+    }
+
+    public ChainHead head() {
+        return head;
+    }
+
+    @Override
+    public StateEntry entry(StateKey key) {
+        return StoredEntries.get(storage, key);
+    }
+
+    /** See {@link AssetIndex#assets}. */
+    public List<AssetState> assets(String after, int limit) {
+        return AssetIndex.assets(storage, after, limit).stream()
+                .map(this::requireAsset)
+                .toList();
+    }
+
+    /** An asset that another entry names. */
+    public AssetState requireAsset(AssetId id) {
+        return asset(id).orElseThrow(() -> new StorageException("the store is damaged: it lacks the asset " + id));
+    }
+
+    /** See {@link AssetIndex#holdings}. */
+    public List<HashedEntry> holdings(PublicKey holder, @Nullable AssetId asset, byte[] after, int limit) {
+        return AssetIndex.holdings(storage, holder, asset, after, limit);
+    }
+
+    /** See {@link Redemptions#byShop}. */
+    public Map<PublicKey, Long> redemptions(AssetId asset, Day from, Day to) {
+        return Redemptions.byShop(storage, asset, from, to);
+    }
+}

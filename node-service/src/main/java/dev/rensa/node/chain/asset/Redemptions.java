@@ -1,0 +1,134 @@
+package dev.rensa.node.chain.asset;
+
+import dev.rensa.node.chain.storage.Records;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.chain.storage.StorageReader;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.CalendarKey;
+import dev.rensa.protocol.state.StateReader;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Transaction;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What was redeemed at each shop: asset ‖ level ‖ index ‖ shop → amount. Like an asset's calendar it has sums over 1, 32
+ * and 1,024 days, so a long period costs little more than a month. The rows follow from blocks and not from the state,
+ * so a node that joined from a snapshot has them only for later blocks.
+ */
+public final class Redemptions {
+
+    /** Holders choose the shop, so they could make a statement read any number of rows. These take about 0.3 s. */
+    private static final int MAX_ROWS = 500_000;
+
+    /** Shops whose sums are in memory at once, about 12 MB. */
+    private static final int MAX_SHOPS = 100_000;
+
+    private static final int PREFIX_BYTES = 1 + AssetId.LENGTH + 1 + Integer.BYTES;
+
+    private Redemptions() {}
+
+    /**
+     * Adds the redemptions of a block to a batch.
+     *
+     * @param state one that has the block's assets
+     */
+    public static void stageConnected(Block block, StateReader state, StorageReader storage, StorageBatch batch) {
+        stage(sums(block, state), 1, storage, batch);
+    }
+
+    /** Takes them back. */
+    public static void stageDisconnected(Block block, StateReader state, StorageReader storage, StorageBatch batch) {
+        stage(sums(block, state), -1, storage, batch);
+    }
+
+    /** The block's amounts by the keys of their rows. */
+    private static Map<byte[], Long> sums(Block block, StateReader state) {
+        Map<byte[], Long> sums = new TreeMap<>(Arrays::compareUnsigned);
+        Map<AssetId, Day> today = new HashMap<>();
+        for (Transaction transaction : block.transactions()) {
+            if (!(transaction instanceof AssetTransaction assets)) {
+                continue;
+            }
+            for (AssetOperation operation : assets.operations()) {
+                if (operation instanceof AssetOperation.Redeem redeem) {
+                    Day day = today.computeIfAbsent(redeem.asset(), asset -> dayOf(block, asset, state));
+                    for (int level = 0; level < CalendarKey.LEVELS; level++) {
+                        ByteWriter key = prefix(CalendarKey.covering(redeem.asset(), level, day));
+                        sums.merge(key.writeFixed(redeem.shop()).toBytes(), redeem.amount(), Math::addExact);
+                    }
+                }
+            }
+        }
+        return sums;
+    }
+
+    private static Day dayOf(Block block, AssetId asset, StateReader state) {
+        return state.asset(asset)
+                .orElseThrow(() -> new StorageException("the store is damaged: it lacks the asset " + asset))
+                .definition()
+                .dayAt(block.header().timestampMillis());
+    }
+
+    private static void stage(Map<byte[], Long> sums, int sign, StorageReader storage, StorageBatch batch) {
+        sums.forEach((key, amount) -> {
+            byte[] stored = storage.get(AssetIndex.COLUMN, key);
+            long sum = (stored == null ? 0 : Records.decode(stored, ByteReader::readU63)) + sign * amount;
+            if (sum < 0) {
+                throw new StorageException("the store is damaged: its index of redemptions does not match the blocks");
+            } else if (sum == 0) {
+                batch.delete(AssetIndex.COLUMN, key);
+            } else {
+                batch.put(
+                        AssetIndex.COLUMN,
+                        key,
+                        new ByteWriter(Long.BYTES).writeU63(sum).toBytes());
+            }
+        });
+    }
+
+    /**
+     * The amount of each shop in a period, both days included. If there are too many shops, the map is empty: the sum of
+     * a shop is never cut short.
+     */
+    public static Map<PublicKey, Long> byShop(StorageReader storage, AssetId asset, Day from, Day to) {
+        Map<PublicKey, Long> shops = new HashMap<>();
+        int[] rows = {0};
+        for (int day = from.number(); day <= to.number(); ) {
+            int level = CalendarKey.LEVELS - 1;
+            while (day % daysOf(level) != 0 || day + daysOf(level) - 1 > to.number()) {
+                level--;
+            }
+            byte[] first =
+                    prefix(CalendarKey.covering(asset, level, new Day(day))).toBytes();
+            storage.scanWhile(AssetIndex.COLUMN, first, AssetIndex.endOf(first), (key, value) -> {
+                shops.merge(PublicKey.of(key, PREFIX_BYTES), Records.decode(value, ByteReader::readU63), Long::sum);
+                return ++rows[0] <= MAX_ROWS && shops.size() <= MAX_SHOPS;
+            });
+            if (rows[0] > MAX_ROWS || shops.size() > MAX_SHOPS) {
+                return Map.of();
+            }
+            day += daysOf(level);
+        }
+        return shops;
+    }
+
+    private static int daysOf(int level) {
+        return 1 << (CalendarKey.LEVEL_BITS * level);
+    }
+
+    private static ByteWriter prefix(CalendarKey days) {
+        ByteWriter writer = new ByteWriter(PREFIX_BYTES + PublicKey.LENGTH).writeU8(AssetIndex.REDEMPTIONS);
+        days.writeName(writer);
+        return writer;
+    }
+}

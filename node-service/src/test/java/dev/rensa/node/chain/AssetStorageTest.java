@@ -1,0 +1,212 @@
+package dev.rensa.node.chain;
+
+import static dev.rensa.node.chain.CafeChain.HANAKO;
+import static dev.rensa.node.chain.CafeChain.ISSUER;
+import static dev.rensa.node.chain.CafeChain.POINT;
+import static dev.rensa.node.chain.CafeChain.SHOP;
+import static dev.rensa.node.chain.CafeChain.TARO;
+import static dev.rensa.node.chain.CafeChain.YEN;
+import static dev.rensa.node.chain.CafeChain.day;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.node.chain.asset.AssetIndex;
+import dev.rensa.node.chain.state.CheckpointState;
+import dev.rensa.node.chain.state.CommittedState;
+import dev.rensa.node.chain.state.IndexRebuild;
+import dev.rensa.node.chain.state.StoredEntries;
+import dev.rensa.node.chain.storage.ChainStorage;
+import dev.rensa.node.chain.storage.Column;
+import dev.rensa.node.chain.storage.InMemoryStorage;
+import dev.rensa.node.chain.storage.StorageBatch;
+import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.quorum.finality.QuorumAudit;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.StateProof;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The indexes of assets follow the state through undone blocks, crashes and snapshots, and the audit checks them. */
+class AssetStorageTest {
+
+    private final InMemoryStorage storage = new InMemoryStorage();
+    private final CafeChain cafe = new CafeChain(storage).story();
+
+    @Test
+    void shouldHaveTheIndexesOfItsHeadWhenBlocksAreUndoneAndAfterACrash() {
+        Map<Long, Map<String, String>> afterCrash = new TreeMap<>();
+        for (int commits = 0; !afterCrash.containsKey(6L); commits++) {
+            InMemoryStorage disk = new InMemoryStorage();
+            FaultyStorage faulty = new FaultyStorage(disk);
+            CafeChain dying = new CafeChain(faulty);
+            faulty.failAfter(commits, true);
+            assertThatThrownBy(() -> dying.follow(cafe)).isInstanceOf(StorageException.class);
+            long head = HeaderTree.read(disk, BlockHash.of(disk.get(Column.META, Ledger.HEAD_KEY)))
+                    .height();
+            assertThat(afterCrash.computeIfAbsent(head, _ -> CafeChain.indexes(disk)))
+                    .isEqualTo(CafeChain.indexes(disk));
+        }
+
+        for (long height = 6; height > 0; height--) {
+            assertThat(CafeChain.indexes(storage))
+                    .as("after block %d", height)
+                    .isNotEmpty()
+                    .isEqualTo(afterCrash.get(height));
+            cafe.chain()
+                    .invalidate(cafe.chain().head().hash(), new Rejection(RejectionReason.INVALID_SIGNATURE, "undone"));
+        }
+        assertThat(CafeChain.indexes(storage)).isEmpty();
+    }
+
+    @Test
+    void shouldIndexOnlyTheLastOfTwoImportedStatesAndThenFollow() {
+        List<CommittedState> states = cafe.growTo(13).chain().committedStates();
+        InMemoryStorage disk = new InMemoryStorage();
+        CafeChain joining =
+                new CafeChain(disk).takeHeaders(cafe).download(states.getLast().state());
+        assertThat(joining.chain().atHead(HeadState::head)).isEmpty();
+
+        // Taro has a lot after block 4, and none after block 8.
+        assertThat(joining.download(states.getFirst().state())
+                        .chain()
+                        .installer()
+                        .install())
+                .isTrue();
+        joining.follow(cafe);
+
+        assertThat(joining.chain().baseHeight()).isEqualTo(8);
+        assertThat(listed(joining)).isEqualTo(listed(cafe));
+        assertThat(joining.chain().atHead(state -> state.redemptions(POINT.id(), day("2026-01-01"), day("2026-12-31"))))
+                .contains(Map.of(SHOP, 5L));
+        assertThat(audit(disk).lots()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldAuditTheRedemptionsOfBlocksThatCannotBeUndoneAnyMore() {
+        CheckpointState state =
+                cafe.growTo(8).chain().committedStates().getFirst().state();
+        InMemoryStorage disk = new InMemoryStorage();
+        CafeChain joined =
+                new CafeChain(CafeChain.GENESIS, disk, 7).takeHeaders(cafe).download(state);
+        joined.chain().installer().install();
+        joined.follow(cafe.growTo(13));
+
+        assertThat(Ledger.undoFrom(disk)).isGreaterThan(5);
+        assertThat(audit(disk).lots()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldBeginWithTheAssetsOfAGenesisAndReturnToThemWhenAnImportIsGivenUp() {
+        List<HashedEntry> entries =
+                new ArrayList<>(List.of(new KnownAccount(new KnownAccountKey(ISSUER.publicKey()), true)));
+        storage.scan(Column.ACCOUNTS, new byte[0], null, (key, value) -> {
+            if (StoredEntries.decode(key, value) instanceof HashedEntry entry) {
+                entries.add(entry);
+            }
+        });
+        Genesis genesis = CafeChain.genesis(cafe.chain().head().header().timestampMillis(), entries);
+        InMemoryStorage disk = new InMemoryStorage();
+        CafeChain copy = new CafeChain(genesis, disk, 100);
+        assertThat(listed(copy)).isEqualTo(listed(cafe));
+        Map<String, String> atFirst = CafeChain.indexes(disk);
+        CafeChain source = new CafeChain(genesis, new InMemoryStorage(), 100)
+                .send(ISSUER, CafeChain.issue(YEN, TARO, Day.NEVER, 1))
+                .growTo(8);
+        copy.takeHeaders(source)
+                .download(source.chain().committedStates().getFirst().state());
+        assertThat(CafeChain.indexes(disk)).isNotEqualTo(atFirst);
+
+        CafeChain restarted = new CafeChain(genesis, disk, 100);
+        assertThat(restarted.chain().installer().undoImport()).isTrue();
+
+        assertThat(CafeChain.indexes(disk)).isEqualTo(atFirst);
+        restarted.follow(source);
+    }
+
+    @Test
+    void shouldIndexMoreEntriesThanOneStepReads() {
+        List<Lot> lots = IntStream.range(0, 10_001)
+                .mapToObj(number -> new Lot(new LotKey(SHOP, POINT.id(), new Day(number)), 1))
+                .toList();
+        InMemoryStorage disk = new InMemoryStorage();
+        StorageBatch batch = new StorageBatch();
+        StoredEntries.stage(lots, batch);
+        disk.commit(batch);
+        IndexRebuild rebuild = new IndexRebuild(disk);
+        StorageBatch rows = new StorageBatch();
+
+        assertThat(rebuild.stageNext(rows)).isFalse();
+        assertThat(rebuild.stageNext(rows)).isTrue();
+
+        disk.commit(rows);
+        assertThat(AssetIndex.holdings(disk, SHOP, null, new byte[0], 20_000)).isEqualTo(lots);
+    }
+
+    @Test
+    void shouldHaveEarlierLotsAgainAfterARestart() {
+        cafe.growTo(9);
+        LotKey spent = new LotKey(TARO.publicKey(), POINT.id(), day("2026-06-30"));
+
+        CommittedState committed =
+                new CafeChain(storage).chain().committedStates().getFirst();
+
+        StateProof proof = committed.state().prove(spent).orElseThrow().proof().orElseThrow();
+        assertThat(proof.verify(spent, committed.header())).contains(new Lot(spent, 70));
+    }
+
+    @Test
+    void shouldCountAccountsApartFromOtherEntriesAndFindAWrongIndex() {
+        StateCensus census = audit(storage);
+        assertThat(List.of(census.accounts(), census.assets(), census.lots())).containsExactly(3L, 2L, 3L);
+
+        StorageBatch stray = new StorageBatch();
+        AssetIndex.stage(List.of(new Lot(new LotKey(SHOP, YEN.id(), Day.NEVER), 1)), stray);
+        storage.commit(stray);
+
+        assertThatThrownBy(() -> audit(storage)).hasMessageContainingAll("the index of assets", "is unexpected");
+    }
+
+    @Test
+    void shouldFindLotsThatTheTotalsLack() {
+        StorageBatch stray = new StorageBatch();
+        StoredEntries.stage(List.of(new Lot(new LotKey(SHOP, POINT.id(), Day.NEVER), 1)), stray);
+        storage.commit(stray);
+
+        assertThatThrownBy(() -> StateCensus.of(cafe.chain().head(), storage))
+                .hasMessage("275 POINT are outstanding, but the unexpired lots hold 276 POINT");
+    }
+
+    private static List<Object> listed(CafeChain node) {
+        return node.chain()
+                .atHead(state -> List.<Object>of(
+                        state.assets("", 10),
+                        state.holdings(HANAKO.publicKey(), null, new byte[0], 10),
+                        state.holdings(TARO.publicKey(), null, new byte[0], 10)))
+                .orElseThrow();
+    }
+
+    private static StateCensus audit(ChainStorage audited) {
+        Genesis genesis = CafeChain.GENESIS;
+        ChainAudit audit =
+                new ChainAudit(genesis, audited, new InMemoryStorage(), (_, _, _) -> {}, QuorumAudit.CHECKED);
+        audit.checkHeaders();
+        assertThat(audit.begin()).isPresent();
+        for (long height = audit.baseHeight() + 1; height <= audit.headHeight(); height++) {
+            audit.replay(audit.block(height));
+        }
+        return audit.compare();
+    }
+}

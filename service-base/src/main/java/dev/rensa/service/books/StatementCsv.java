@@ -1,0 +1,69 @@
+package dev.rensa.service.books;
+
+import dev.rensa.protocol.api.asset.StatementView;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statement of an asset as a table for spreadsheets. Every row names the asset and the period, so the tables of
+ * several months can be joined and summed.
+ */
+public final class StatementCsv {
+
+    private final StatementView statement;
+    private final CsvTable table;
+
+    private StatementCsv(StatementView statement, CsvTable table) {
+        this.statement = statement;
+        this.table = table;
+    }
+
+    /** A response that a browser saves as {@code POINT-2027-03-01-2027-03-31.csv}. */
+    public static Response response(StatementView statement) {
+        String name = statement.definition().symbol() + "-" + statement.from() + "-" + statement.to();
+        return Response.ok(toBytes(statement), CsvTable.MEDIA_TYPE)
+                .header(HttpHeaders.CONTENT_DISPOSITION, CsvTable.attachment(name))
+                .build();
+    }
+
+    public static byte[] toBytes(StatementView statement) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            CsvTable table = new CsvTable(out, "asset", "from", "to", "period", "item", "shop", "quantity");
+            new StatementCsv(statement, table).writeRows();
+            table.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toByteArray();
+    }
+
+    private void writeRows() throws IOException {
+        row("opening", null, statement.opening().outstanding());
+        row("issued", null, statement.issued());
+        row("redeemed", null, statement.redeemed());
+        row("expired", null, statement.expired());
+        row("closing", null, statement.closing().outstanding());
+        for (StatementView.ShopView shop : statement.shops()) {
+            row("shop", shop.shop(), shop.redeemed());
+        }
+        if (statement.unlisted() != 0) {
+            row("unlisted", null, statement.unlisted());
+        }
+    }
+
+    private void row(String item, @Nullable String shop, long units) throws IOException {
+        table.text(statement.definition().symbol())
+                .text(statement.from())
+                .text(statement.to())
+                .text(statement.closed() ? "closed" : "open")
+                .text(item)
+                .text(shop)
+                .amount(units, statement.definition().decimals())
+                .endRow();
+    }
+}
