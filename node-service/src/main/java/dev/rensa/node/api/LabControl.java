@@ -37,4 +37,7 @@ public interface LabControl {
 
     /** Sets the behaviour of this node's validator. */
     CompletionStage<Void> behave(ValidatorBehaviour behaviour);
+
+    /** Moves the ledger clock forward to this time. */
+    CompletionStage<Void> moveClock(long timeMillis);
 }

@@ -47,6 +47,16 @@ public class QuorumResource implements QuorumApi {
     }
 
     @Override
+    public CompletionStage<ValidatorsView> armRules(int version, boolean force) {
+        return validators.arm(version, force).thenApply(_ -> validators.view());
+    }
+
+    @Override
+    public CompletionStage<ValidatorsView> disarmRules() {
+        return validators.disarm().thenApply(_ -> validators.view());
+    }
+
+    @Override
     public byte[] certificates(long from) {
         ByteWriter page = new ByteWriter(Certificate.MAX_BYTES);
         validators.certificates(from).forEach(certificate -> certificate.write(page));

@@ -1,7 +1,7 @@
 package dev.rensa.node.api;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.mempool.Mempool;
@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the node's status, peers and genesis. */
@@ -36,7 +37,7 @@ public class StatusResource implements StatusApi {
     private final NodeFacts facts;
     private final ValidatorControl validators;
     private final InstantSource clock;
-    private final LedgerClock ledgerClock;
+    private final AdjustedClock ledgerClock;
 
     StatusResource(
             ChainView chain,
@@ -47,7 +48,7 @@ public class StatusResource implements StatusApi {
             NodeFacts facts,
             ValidatorControl validators,
             InstantSource clock,
-            LedgerClock ledgerClock) {
+            AdjustedClock ledgerClock) {
         this.chain = chain;
         this.mempool = mempool;
         this.network = network;
@@ -103,9 +104,12 @@ public class StatusResource implements StatusApi {
                 ledger());
     }
 
-    private StatusView.LedgerView ledger() {
+    StatusView.LedgerView ledger() {
         BlockContext next = ledgerClock.nextBlock();
-        return new StatusView.LedgerView(next.rules(), next.timeMillis());
+        return new StatusView.LedgerView(
+                next.rules(),
+                next.timeMillis(),
+                chain.needsNewerRules() ? chain.bestHeader().header().version() : null);
     }
 
     private @Nullable String role() {
@@ -115,13 +119,15 @@ public class StatusResource implements StatusApi {
         return validators.isValidator() ? "validator" : "follower";
     }
 
-    private static ClockView view(ClockReport report) {
+    private ClockView view(ClockReport report) {
         return new ClockView(
                 report.state().name().toLowerCase(Locale.ROOT),
                 report.offsetMillis().isPresent() ? report.offsetMillis().getAsLong() : null,
                 report.peers(),
                 report.blockedMillis(),
-                report.problem().orElse(null));
+                Stream.concat(report.problem().stream(), ledgerClock.problem().stream())
+                        .reduce((one, other) -> one + " " + other)
+                        .orElse(null));
     }
 
     private static SnapshotView view(SnapshotProgress snapshot) {

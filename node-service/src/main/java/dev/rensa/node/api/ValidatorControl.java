@@ -46,4 +46,13 @@ public interface ValidatorControl {
 
     /** Lets this validator vote without its history. */
     CompletionStage<Void> resume();
+
+    /**
+     * Arms this validator for a version of the rules.
+     *
+     * @param isForced whether to arm even while connected nodes are too old
+     */
+    CompletionStage<Void> arm(int rules, boolean isForced);
+
+    CompletionStage<Void> disarm();
 }

@@ -4,6 +4,7 @@ import dev.rensa.node.app.ConditionLog.Condition;
 import dev.rensa.node.core.ClockReport;
 import dev.rensa.node.discovery.Candidate;
 import dev.rensa.node.quorum.ConsensusRole;
+import dev.rensa.node.quorum.rules.RulesStanding;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, or no peers. It must not
+ * Logs problems of the node's environment: a wrong clock, a slow or full disk, a lost history, unknown rules, or no peers. It must not
  * run on the writer, because an unresponsive disk blocks that thread.
  */
 final class EnvironmentCheck {
@@ -36,6 +37,14 @@ final class EnvironmentCheck {
     EnvironmentCheck(RunningNode node, Path dataDirectory) {
         this.logs = List.of(
                 log(() -> clock(node.logic.core.clock()), 1, "This node's clock is correct again"),
+                log(
+                        () -> node.logic.ledgerClock.problem().map(what -> new Condition("ahead", what)),
+                        1,
+                        "Ledger time follows the clock again"),
+                log(
+                        () -> RulesStanding.outdated(node.store.chain).map(what -> new Condition("rules", what)),
+                        1,
+                        "This node knows the network's rules"),
                 log(() -> writer(node.writer.busyMillis()), 1, "The disk responds again"),
                 log(() -> room(dataDirectory), 1, "The disk has enough free space again"),
                 log(

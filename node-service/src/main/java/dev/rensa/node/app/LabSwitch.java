@@ -6,11 +6,14 @@ import dev.rensa.node.lab.Lab;
 import dev.rensa.node.lab.LinkFault;
 import dev.rensa.node.lab.StandingFault;
 import dev.rensa.node.peer.message.NodeKey;
+import dev.rensa.node.quorum.LabClock;
+import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,18 +34,18 @@ final class LabSwitch implements LabControl {
 
     private final Optional<Lab> lab;
     private final Optional<ValidatorLab> validator;
-    private final boolean hasValidators;
+    private final Optional<QuorumNode> quorum;
     private final WriterThread writer;
 
     /**
      * Takes both parts of a lab.
      *
-     * @param hasValidators whether validators decide about the network's blocks
+     * @param quorum empty on a network that mines
      */
-    LabSwitch(Optional<Lab> lab, Optional<ValidatorLab> validator, boolean hasValidators, WriterThread writer) {
+    LabSwitch(Optional<Lab> lab, Optional<ValidatorLab> validator, Optional<QuorumNode> quorum, WriterThread writer) {
         this.lab = lab;
         this.validator = validator;
-        this.hasValidators = hasValidators;
+        this.quorum = quorum;
         this.writer = writer;
     }
 
@@ -78,10 +81,7 @@ final class LabSwitch implements LabControl {
 
     @Override
     public CompletionStage<Void> behave(ValidatorBehaviour behaviour) {
-        if (!hasValidators) {
-            throw new ProblemException(
-                    RejectionReason.NOT_FOUND, "this network has no validators: its blocks are mined (see /genesis)");
-        }
+        requireQuorum();
         ValidatorLab present = validator.orElseThrow(() -> new ProblemException(OFF));
         if (!present.isValidator()) {
             throw new ProblemException(
@@ -93,6 +93,21 @@ final class LabSwitch implements LabControl {
             present.behave(behaviour);
             return null;
         });
+    }
+
+    @Override
+    public CompletionStage<Void> moveClock(long timeMillis) {
+        LabClock clock = requireQuorum().labClock().orElseThrow(() -> new ProblemException(OFF));
+        return writer.call(() -> {
+            LOG.warnf("The lab moves the ledger clock forward to %s.", Instant.ofEpochMilli(timeMillis));
+            clock.moveTo(timeMillis);
+            return null;
+        });
+    }
+
+    private QuorumNode requireQuorum() {
+        return quorum.orElseThrow(() -> new ProblemException(
+                RejectionReason.NOT_FOUND, "this network has no validators: its blocks are mined (see /genesis)"));
     }
 
     private static Function<Lab, Optional<Rejection>> healing(Consumer<Lab> action) {

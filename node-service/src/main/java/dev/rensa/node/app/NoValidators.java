@@ -57,6 +57,16 @@ final class NoValidators implements ValidatorControl {
         throw refusal();
     }
 
+    @Override
+    public CompletionStage<Void> arm(int rules, boolean isForced) {
+        throw refusal();
+    }
+
+    @Override
+    public CompletionStage<Void> disarm() {
+        throw refusal();
+    }
+
     private static ProblemException refusal() {
         return new ProblemException(
                 RejectionReason.NOT_FOUND, "this network has no validators: its blocks are mined (see /genesis)");

@@ -13,8 +13,8 @@ import dev.rensa.node.app.report.NodeCounters;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
 import dev.rensa.node.app.settings.SettingsCheck;
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
-import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.service.http.event.EventLimits;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -79,7 +79,7 @@ class NodeBeans {
 
     @Produces
     @Singleton
-    LedgerClock ledgerClock() {
+    AdjustedClock ledgerClock() {
         return node.logic.ledgerClock;
     }
 
@@ -113,7 +113,7 @@ class NodeBeans {
     @Produces
     @Singleton
     LabControl lab() {
-        return new LabSwitch(node.peers.lab, node.logic.validatorLab, node.logic.quorum.isPresent(), node.writer);
+        return new LabSwitch(node.peers.lab, node.logic.validatorLab, node.logic.quorum, node.writer);
     }
 
     @Produces

@@ -9,6 +9,7 @@ import dev.rensa.node.peer.PeerTransport;
 import dev.rensa.node.peer.Traffic;
 import dev.rensa.node.quorum.ConsensusRole;
 import dev.rensa.node.quorum.QuorumNode;
+import dev.rensa.node.quorum.rules.RulesStanding;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -54,6 +55,26 @@ final class NodeGauges {
         registerPeers(node.peers.transport);
         registerClock();
         registerQuorum();
+        registerRules();
+    }
+
+    private void registerRules() {
+        gauge(
+                "rensa.rules.version",
+                "Version of the rules at the tip",
+                () -> chain.head().header().version());
+        gauge(
+                "rensa.rules.needed",
+                "Version of the rules that this node must know to follow again; 0 while it follows",
+                () -> RulesStanding.needed(chain).orElse(0));
+        gauge(
+                "rensa.rules.armed",
+                "validators",
+                "Validators that are armed for the next version of the rules",
+                () -> node.logic
+                        .quorum
+                        .map(it -> it.rules().standing().armed().size())
+                        .orElse(0));
     }
 
     private void registerChain() {
@@ -194,7 +215,7 @@ final class NodeGauges {
     }
 
     private long millisUntilHeartbeat() {
-        long ageMillis = System.currentTimeMillis() - chain.head().header().timestampMillis();
+        long ageMillis = node.logic.ledgerClock.millis() - chain.head().header().timestampMillis();
         return chain.genesis()
                 .quorum()
                 .map(rules -> Math.max(0, rules.heartbeatMillis() - ageMillis))

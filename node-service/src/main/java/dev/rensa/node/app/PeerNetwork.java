@@ -77,8 +77,8 @@ final class PeerNetwork implements AutoCloseable {
     void start() {
         if (lab.isPresent()) {
             LOG.warn("The lab is on (rensa.lab.enabled): anyone with the admin key can cut this node's "
-                    + "links, add delay or loss to them, and make its validator lie. Use it on test networks "
-                    + "only.");
+                    + "links, add delay or loss to them, make its validator lie, and move the ledger clock. Use it "
+                    + "on test networks only.");
         }
         listen();
         search.begin();

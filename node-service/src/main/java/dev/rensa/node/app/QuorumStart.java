@@ -6,6 +6,8 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Proposal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +61,23 @@ final class QuorumStart {
                     + " the future. Correct the setting, or this machine's clock, which shows " + now + ".");
         }
         return trusted;
+    }
+
+    /**
+     * Reads {@code rensa.arm-rules}; 0 if it is not set.
+     *
+     * @throws CannotStartException if the setting is wrong
+     */
+    static int armedRules(Optional<Integer> setting, Genesis genesis) {
+        if (setting.isPresent() && genesis.quorum().isEmpty()) {
+            throw new CannotStartException("rensa.arm-rules is only for quorum networks. Remove the setting.");
+        }
+        if (setting.filter(rules -> !RulesVersion.isKnown(rules)).isPresent()) {
+            throw new CannotStartException(
+                    "rensa.arm-rules is " + setting.get() + ", but this program knows the rules 1 to "
+                            + RulesVersion.NEWEST + ". Correct the setting, or upgrade the node.");
+        }
+        return setting.orElse(0);
     }
 
     private static void requireOnChain(TrustedBlock trusted, ChainView chain) {

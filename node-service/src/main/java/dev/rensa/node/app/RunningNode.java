@@ -69,7 +69,12 @@ final class RunningNode {
         NodeEvents events = new NodeEvents(chain, stream, counters, clock);
         AddressBook book = AddressBook.open(config.dataDir(), clock);
         QuorumNode.Self self = new QuorumNode.Self(
-                identity.nodeKey().key(), statement -> identity.vote(statement, chain.networkHash()), minerAccount);
+                identity.nodeKey().key(),
+                statement -> identity.vote(statement, chain.networkHash()),
+                identity::sign,
+                minerAccount,
+                QuorumStart.armedRules(config.armRules(), genesis),
+                config.lab().enabled());
         this.logic = new NodeLogic(config, store, writer, self, book, events, clock);
         this.peers = new PeerNetwork(config, identity, facts, chain, logic.peerEvents(), writer, book, vertx, clock);
         events.whenAddressesLearned(peers.search::learned);

@@ -14,13 +14,17 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.Finality;
 import dev.rensa.node.quorum.finality.FinalityReader;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.rules.RulesStanding;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.EvidenceView;
+import dev.rensa.protocol.api.ValidatorsView.OldNodeView;
+import dev.rensa.protocol.api.ValidatorsView.RulesView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import dev.rensa.protocol.api.ValidatorsView.VoteView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Certificate;
@@ -118,7 +122,21 @@ final class RunningValidatorControl implements ValidatorControl {
                         .map(key -> view(key, state, newest.of(key), connected.contains(key)))
                         .toList(),
                 quorum.evidence().stream().map(RunningValidatorControl::view).toList(),
-                null);
+                view(quorum.rules().standing()));
+    }
+
+    private RulesView view(RulesStanding rules) {
+        return new RulesView(
+                rules.current(),
+                RulesVersion.NEWEST,
+                RulesStanding.needed(chain).orElse(null),
+                rules.requested().isPresent() ? rules.requested().getAsInt() : null,
+                rules.armed().stream().map(PublicKey::toHex).toList(),
+                rules.tooOld().stream()
+                        .map(peer ->
+                                new OldNodeView(peer.key().toString(), peer.name(), peer.agent(), peer.knownRules()))
+                        .toList(),
+                rules.waiting().orElse(null));
     }
 
     private ValidatorView view(
@@ -179,6 +197,16 @@ final class RunningValidatorControl implements ValidatorControl {
             quorum.permitVoting();
             return Optional.empty();
         });
+    }
+
+    @Override
+    public CompletionStage<Void> arm(int rules, boolean isForced) {
+        return order(() -> quorum.rules().arm(rules, isForced));
+    }
+
+    @Override
+    public CompletionStage<Void> disarm() {
+        return order(quorum.rules()::disarm);
     }
 
     /** Runs a command that may refuse. */

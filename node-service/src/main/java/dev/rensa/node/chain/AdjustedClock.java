@@ -1,14 +1,20 @@
 package dev.rensa.node.chain;
 
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.execution.BlockContext;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * The ledger clock of a node: the machine's clock, corrected by the validators and moved by a lab. The writer thread
  * adjusts it, and any thread reads it.
  */
 public final class AdjustedClock implements LedgerClock {
+
+    /** R-V5: from rules 2 on, how far the time of a new block may be from a validator's clock. */
+    public static final long WINDOW_MILLIS = 60_000;
 
     private final ChainView chain;
     private final InstantSource machine;
@@ -51,5 +57,21 @@ public final class AdjustedClock implements LedgerClock {
 
     public void setLabAhead(long millis) {
         labAheadMillis = millis;
+    }
+
+    /** What it means that the head is dated ahead of this clock, as readable text; empty if it is not. */
+    public Optional<String> problem() {
+        BlockHeader head = chain.head().header();
+        long aheadMillis = head.timestampMillis() - millis();
+        if (head.version() < RulesVersion.ASSETS || aheadMillis <= WINDOW_MILLIS) {
+            return Optional.empty();
+        }
+        String date = Instant.ofEpochMilli(head.timestampMillis()) + ", " + aheadMillis / 1_000
+                + " s ahead of this node's clock.";
+        return Optional.of(
+                head.height() == 0
+                        ? "The genesis is dated " + date + " The first block waits for that time."
+                        : "The newest block is dated " + date
+                                + " Blocks go on, but ledger time stands still until the validators' clocks reach it. Check the clocks.");
     }
 }

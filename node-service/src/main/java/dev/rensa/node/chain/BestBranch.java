@@ -8,6 +8,7 @@ import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.Records;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,7 @@ final class BestBranch {
         }
         batch.put(Column.META, TIP_KEY, target.hash().toBytes());
         storage.commit(batch);
-        if (!block.hash().equals(tip.hash())) {
+        if (!block.hash().equals(tip.hash()) || hasUnknownRules(target)) {
             countTurn();
         }
         firstMissing = Math.min(firstMissing, block.height() + 1);
@@ -142,8 +143,13 @@ final class BestBranch {
         countTurn();
     }
 
+    /** Bodies are also held below a header of unknown rules, because this program could judge them wrongly. */
     boolean isHeld() {
-        return held;
+        return held || hasUnknownRules(tip);
+    }
+
+    private static boolean hasUnknownRules(HeaderRecord record) {
+        return !RulesVersion.isKnown(record.header().version());
     }
 
     /** Changes whenever the best branch switches to one that does not contain it. Values never repeat. */
@@ -152,7 +158,7 @@ final class BestBranch {
     }
 
     ChainView.MissingRange missing() {
-        if (held) {
+        if (isHeld()) {
             return new ChainView.MissingRange(tip.height() + 1, tip.height(), switches);
         }
         return new ChainView.MissingRange(firstMissing, tip.height(), switches);

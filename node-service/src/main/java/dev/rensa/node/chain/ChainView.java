@@ -7,6 +7,7 @@ import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -35,6 +36,14 @@ public interface ChainView extends StateReader {
      * Tip of the branch with the most work among all valid headers; ahead of {@link #head} while bodies are missing.
      */
     ChainHead bestHeader();
+
+    /**
+     * R-V6: whether validators have certified a header whose rules this program does not know. The head then stays where
+     * it is. The header is stored, so this lasts until a newer program opens the chain.
+     */
+    default boolean needsNewerRules() {
+        return !RulesVersion.isKnown(bestHeader().header().version());
+    }
 
     Optional<BlockEntry> find(BlockHash hash);
 

@@ -36,6 +36,11 @@ final class HeaderRules {
             HeaderRecord parent,
             long nowMillis,
             Function<BlockHash, HeaderRecord> ancestors) {
+        Optional<Rejection> wrongVersion =
+                checkVersion(header.version(), parent.header().version());
+        if (wrongVersion.isPresent()) {
+            return wrongVersion;
+        }
         // R-H2: the height counts the blocks.
         if (header.height() != parent.height() + 1) {
             return rejected(
@@ -59,9 +64,7 @@ final class HeaderRules {
         if (header.miner().isZero()) {
             return rejected(RejectionReason.INVALID_MINER, "the miner is the zero key");
         }
-        return checkVersion(header.version(), parent.header().version())
-                .or(() -> checkStateRootForm(header))
-                .or(() -> checkTime(header, parent, nowMillis, ancestors));
+        return checkStateRootForm(header).or(() -> checkTime(header, parent, nowMillis, ancestors));
     }
 
     private Optional<Rejection> checkVersion(int version, int before) {

@@ -65,6 +65,9 @@ public final class NodeCore implements PeerEvents {
     private static final Rejection JOINING = new Rejection(
             RejectionReason.NOT_READY, "this node is still joining from a snapshot: submit to another node");
 
+    private static final Rejection TOO_OLD = new Rejection(
+            RejectionReason.NOT_READY, "this node does not know the network's rules: submit to another node");
+
     private final Chain chain;
     private final Mempool mempool;
     private final InstantSource clock;
@@ -142,8 +145,9 @@ public final class NodeCore implements PeerEvents {
      * @param whenDone called once with one answer per transaction in the same order, within this call or later
      */
     public void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
-        if (chain.isImporting()) {
-            whenDone.accept(Collections.nCopies(transactions.size(), new Admission.Refused(JOINING)));
+        Optional<Rejection> unable = inability();
+        if (unable.isPresent()) {
+            whenDone.accept(Collections.nCopies(transactions.size(), new Admission.Refused(unable.get())));
             return;
         }
         relay.submit(List.copyOf(transactions), whenDone);
@@ -155,11 +159,17 @@ public final class NodeCore implements PeerEvents {
      * @param whenDone called once, within this call or later
      */
     public void tryOut(Transaction transaction, Consumer<Trial> whenDone) {
-        if (chain.isImporting()) {
-            whenDone.accept(Trial.of(new Admission.Refused(JOINING)));
-            return;
-        }
-        intake.tryOut(transaction, whenDone);
+        inability()
+                .ifPresentOrElse(
+                        why -> whenDone.accept(Trial.of(new Admission.Refused(why))),
+                        () -> intake.tryOut(transaction, whenDone));
+    }
+
+    /** Why this node cannot judge transactions. */
+    private Optional<Rejection> inability() {
+        return chain.needsNewerRules()
+                ? Optional.of(TOO_OLD)
+                : Optional.of(JOINING).filter(_ -> chain.isImporting());
     }
 
     /**
@@ -174,7 +184,7 @@ public final class NodeCore implements PeerEvents {
     /** The progress of synchronisation. From any thread. */
     public SyncProgress progress() {
         SyncProgress progress = synchroniser.progress();
-        return join.isActive() || clock().isWrong() ? progress.notReady() : progress;
+        return join.isActive() || clock().isWrong() || chain.needsNewerRules() ? progress.notReady() : progress;
     }
 
     /** The state of this node's clock. From any thread. */
@@ -257,8 +267,7 @@ public final class NodeCore implements PeerEvents {
             case Message.TransactionsGone(var ids) -> relay.gone(link, ids);
             case Message.WantRelay(boolean wanted) -> relay.wanted(link, wanted);
             case Message.Transactions(var transactions) -> {
-                // Balances match no block until the import is done, so transactions cannot be validated.
-                if (!chain.isImporting()) {
+                if (inability().isEmpty()) {
                     relay.received(link, transactions);
                 }
             }

@@ -139,8 +139,8 @@ public final class NodeIdentity {
         return Vote.sign(statement, networkHash, key);
     }
 
-    /** Signs 32 bytes. */
-    Signature sign(byte[] message32) {
+    /** Signs a tagged hash. The tag keeps signatures for different purposes apart. */
+    public Signature sign(byte[] message32) {
         byte[] auxiliaryRandomness = new byte[Schnorr.MESSAGE_LENGTH];
         RANDOM.nextBytes(auxiliaryRandomness);
         return Schnorr.sign(key, message32, auxiliaryRandomness);

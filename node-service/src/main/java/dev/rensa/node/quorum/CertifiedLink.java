@@ -7,6 +7,7 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.quorum.Certificate;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /**
  * P-21: sends certificates before the headers that they prove, so code that sends headers needs no special case for
@@ -14,9 +15,18 @@ import java.util.List;
  */
 final class CertifiedLink extends ForwardingLink {
     private final VotingConsensus consensus;
+    private final IntSupplier rules;
+    private final int knownRules;
 
-    CertifiedLink(PeerLink link, VotingConsensus consensus) {
+    /**
+     * Wraps a link.
+     *
+     * @param rules the version of this node's head
+     */
+    CertifiedLink(PeerLink link, VotingConsensus consensus, IntSupplier rules) {
         super(link);
+        this.rules = rules;
+        this.knownRules = link.info().knownRules();
         this.consensus = consensus;
     }
 
@@ -25,6 +35,11 @@ final class CertifiedLink extends ForwardingLink {
         return switch (message) {
             case Message.Headers(var headers) when !headers.isEmpty() -> sendHeaders(headers);
             case Message.AnnounceTip(BlockHeader header, var work) -> sendProven(List.of(header), message);
+            // P-22: of later rules, a peer gets only the headers. They tell it to stop.
+            case Message.CompactBlock compact
+            when compact.header().version() > knownRules ->
+                send(new Message.AnnounceTip(compact.header(), compact.work()));
+            case Message.AnnounceTransactions _, Message.Transactions _ when rules.getAsInt() > knownRules -> true;
             case Message.CompactBlock compact -> sendProven(List.of(compact.header()), message);
             default -> link.send(message);
         };

@@ -5,12 +5,16 @@ import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.rules.RulesSwitch;
+import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Handles the CONSENSUS messages of peers (docs/protocol-peers.md §9). Writer thread only. */
@@ -19,6 +23,8 @@ final class ConsensusInbox {
     private final VotingConsensus consensus;
     private final Validator validator;
     private final Proposals proposals;
+    private final RulesSwitch rules;
+    private final Optional<LabClock> labClock;
     private final RandomGenerator random;
 
     ConsensusInbox(
@@ -26,7 +32,11 @@ final class ConsensusInbox {
             VotingConsensus consensus,
             Validator validator,
             Proposals proposals,
+            RulesSwitch rules,
+            Optional<LabClock> labClock,
             RandomGenerator random) {
+        this.rules = rules;
+        this.labClock = labClock;
         this.chain = chain;
         this.consensus = consensus;
         this.validator = validator;
@@ -53,12 +63,12 @@ final class ConsensusInbox {
                 validator
                         .candidates()
                         .find(block)
-                        .filter(_ -> consensus
-                                        .state()
-                                        .validators()
-                                        .contains(link.key().key())
-                                && peer.takeAnswer(nowMillis))
+                        .filter(found -> isValidator(link) && canRead(link, found.block) && peer.takeAnswer(nowMillis))
                         .ifPresent(found -> link.send(proposals.compact(found.block, chain.head())));
+            case QuorumMessage.Armed(var signals) ->
+                requireSigned(link, signals.stream().allMatch(rules::received));
+            case QuorumMessage.LabTime(long aheadMillis) ->
+                labClock.filter(_ -> isValidator(link)).ifPresent(clock -> clock.moveAhead(aheadMillis));
             case QuorumMessage.Position position -> {
                 validator.heard(link.key().key(), position);
                 if (!position.isAnswer() && peer.takeAnswer(nowMillis)) {
@@ -66,6 +76,20 @@ final class ConsensusInbox {
                 }
             }
         }
+    }
+
+    private boolean isValidator(PeerLink link) {
+        return consensus.state().validators().contains(link.key().key());
+    }
+
+    /**
+     * A proposal is passed on before it is judged. A released validator disconnects the sender of bytes that it cannot decode,
+     * so a malicious leader could otherwise cut the links between honest validators.
+     */
+    private static boolean canRead(PeerLink link, Block block) {
+        return block.header().version() <= link.info().knownRules()
+                && (QuorumPeers.isUpgraded(link)
+                        || block.transactions().stream().allMatch(CoinTransaction.class::isInstance));
     }
 
     private static void requireSigned(PeerLink link, boolean isSigned) {
@@ -92,6 +116,13 @@ final class ConsensusInbox {
     private static void send(PeerLink link, List<Certificate> certificates) {
         if (!certificates.isEmpty()) {
             link.send(new QuorumMessage.Certificates(certificates).toMessage());
+        }
+    }
+
+    /** Tells a new peer who is armed. */
+    void sendSignals(PeerLink link) {
+        if (QuorumPeers.isUpgraded(link) && !rules.signals().isEmpty()) {
+            link.send(new QuorumMessage.Armed(rules.signals()).toMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.block.CheckedBlock;
 import dev.rensa.node.chain.block.HeaderTemplate;
@@ -9,8 +10,10 @@ import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.peer.link.Timers;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Proposal;
@@ -23,7 +26,7 @@ import java.util.function.Consumer;
 /** Makes the blocks that this validator proposes, and validates those of the others. Writer thread only. */
 final class ProposalRules {
 
-    /** How far a block's time may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
+    /** Under rules 1, how far a block may be ahead of a validator's clock: clocks of a cluster may differ by minutes. */
     private static final long MAX_FUTURE_MILLIS = 600_000;
 
     private static final long ROOT_POLL_MILLIS = 5;
@@ -33,6 +36,7 @@ final class ProposalRules {
     private final Mempool mempool;
     private final SignatureChecks checks;
     private final ValidatorClock clock;
+    private final RulesSwitch rules;
     private final Timers timers;
 
     ProposalRules(
@@ -41,7 +45,9 @@ final class ProposalRules {
             Mempool mempool,
             SignatureChecks checks,
             ValidatorClock clock,
+            RulesSwitch rules,
             Timers timers) {
+        this.rules = rules;
         this.chain = chain;
         this.consensus = consensus;
         this.mempool = mempool;
@@ -51,7 +57,7 @@ final class ProposalRules {
     }
 
     /**
-     * A new block on top of the head; empty while the state root is being computed.
+     * A new block on top of the head; empty while the state root is being computed, or the genesis lies in the future.
      *
      * @param ballot the validator to add or remove, or the zero key
      */
@@ -59,7 +65,18 @@ final class ProposalRules {
         if (!chain.isTemplateReady()) {
             return Optional.empty();
         }
-        HeaderTemplate template = chain.template(clock.millis());
+        int current = chain.head().header().version();
+        Optional<Block> switching = rules.takeAttempt()
+                ? draft(current + 1, slot, rewards, ballot).filter(block -> rules.permits(block.header()))
+                : Optional.empty();
+        return switching.or(() -> draft(current, slot, rewards, ballot));
+    }
+
+    private Optional<Block> draft(int version, long slot, PublicKey rewards, PublicKey ballot) {
+        HeaderTemplate template = chain.template(version, clock.millis());
+        if (version >= RulesVersion.ASSETS && !isInWindow(template.timestampMillis())) {
+            return Optional.empty();
+        }
         Block block = BlockAssembler.assemble(template, chain.genesis().maxBlockBytes(), mempool, rewards)
                 .block();
         BlockHeader header = block.header().withNonce(new Proposal(slot, false).toNonce());
@@ -112,7 +129,24 @@ final class ProposalRules {
 
     /** See {@link ValidatorHost#isInTime}. */
     boolean isInTime(BlockHeader header) {
-        return header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS;
+        return rules.permits(header)
+                && (header.version() >= RulesVersion.ASSETS
+                        ? isInWindow(header.timestampMillis())
+                        : header.timestampMillis() <= clock.millis() + MAX_FUTURE_MILLIS);
+    }
+
+    /**
+     * R-V5. A parent that is ahead must not stop the network, so the earliest time after it is never too far ahead. The
+     * exceptions are parents that no window has checked: block 0, and a block of rules 1.
+     */
+    private boolean isInWindow(long timeMillis) {
+        BlockHeader parent = chain.head().header();
+        boolean isEarliest = parent.height() > 0
+                && parent.version() >= RulesVersion.ASSETS
+                && timeMillis == parent.timestampMillis() + 1;
+        long aheadMillis = timeMillis - clock.millis();
+        return aheadMillis >= -AdjustedClock.WINDOW_MILLIS
+                && (aheadMillis <= AdjustedClock.WINDOW_MILLIS || isEarliest);
     }
 
     private static boolean areAll(boolean[] values) {

@@ -1,12 +1,14 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.rules.ArmingSignal;
 import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.codec.MalformedException;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
+import dev.rensa.protocol.quorum.Validators;
 import dev.rensa.protocol.quorum.Vote;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.nio.ByteBuffer;
@@ -48,6 +50,17 @@ sealed interface QuorumMessage {
      */
     record Position(long height, long slot, boolean isAnswer) implements QuorumMessage {}
 
+    /** The latest signals of validators. Only for peers that know rules 2. */
+    record Armed(List<ArmingSignal> signals) implements QuorumMessage {
+
+        public Armed {
+            signals = List.copyOf(signals);
+        }
+    }
+
+    /** How far the sender's lab has moved its clock. Only for peers that know rules 2. */
+    record LabTime(long aheadMillis) implements QuorumMessage {}
+
     /** Encodes this message for the peer protocol. */
     default Message toMessage() {
         ByteWriter writer = new ByteWriter(512);
@@ -58,6 +71,8 @@ sealed interface QuorumMessage {
             case GetProposal(var block) -> writer.writeU8(3).writeFixed(block);
             case Position(long height, long slot, boolean isAnswer) ->
                 writer.writeU8(4).writeU63(height).writeU63(slot).writeU8(isAnswer ? 1 : 0);
+            case Armed(var signals) -> writer.writeU8(5).writeList(signals, (w, signal) -> signal.write(w));
+            case LabTime(long aheadMillis) -> writer.writeU8(6).writeU63(aheadMillis);
         }
         return new Message.Consensus(ByteBuffer.wrap(writer.toBytes()));
     }
@@ -89,6 +104,8 @@ sealed interface QuorumMessage {
                 new Certificates(reader.readList(MAX_CERTIFICATES, Statement.BYTES + Long.BYTES, Certificate::read));
             case 3 -> new GetProposal(reader.readFixed(BlockHash.LENGTH, BlockHash::of));
             case 4 -> new Position(reader.readU63(), reader.readU63(), readFlag(reader));
+            case 5 -> new Armed(reader.readList(Validators.MAX_SIZE, ArmingSignal.BYTES, ArmingSignal::read));
+            case 6 -> new LabTime(reader.readU63());
             default ->
                 throw new MalformedException(
                         RejectionReason.UNKNOWN_VERSION, "consensus message type " + type + " is unknown");

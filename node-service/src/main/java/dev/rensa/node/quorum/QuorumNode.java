@@ -15,10 +15,14 @@ import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.Epochs;
 import dev.rensa.node.quorum.finality.FinalityReader;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.rules.ArmingOrder;
+import dev.rensa.node.quorum.rules.RulesStanding;
+import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
@@ -58,16 +62,28 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final Evidence evidence;
     private final StallDetector stalls;
     private final RestoreWatch restores;
+    private final QuorumRouter router;
+    private final RulesSwitch rules;
+    private final Optional<LabClock> labClock;
     private volatile ConsensusRole standing;
 
     /**
-     * This node's identity.
+     * This node's identity and settings.
      *
      * @param key this node's key, which may be a validator's
      * @param signer signs with that key
+     * @param hashSigner signs a hash with that key
      * @param rewards account that receives subsidy and fees
+     * @param armedRules {@code rensa.arm-rules}, or 0
+     * @param hasLab whether the ledger clock may be moved
      */
-    public record Self(PublicKey key, Function<Statement, Vote> signer, PublicKey rewards) {}
+    public record Self(
+            PublicKey key,
+            Function<Statement, Vote> signer,
+            Function<byte[], Signature> hashSigner,
+            PublicKey rewards,
+            int armedRules,
+            boolean hasLab) {}
 
     /**
      * Clocks.
@@ -100,11 +116,16 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         this.consensus = consensus;
         this.mempool = mempool;
         this.clock = new ValidatorClock(time.clock());
-        this.blocks = new ProposalRules(chain, consensus, mempool, checks, clock, time.timers());
+        this.peers = new QuorumPeers(chain, consensus);
+        SwitchHost host = new SwitchHost(self, consensus, peers, time.monotonicMillis());
+        this.rules = new RulesSwitch(chain, time.clock(), new ArmingOrder(storage, self.armedRules()), host);
+        this.labClock =
+                self.hasLab() ? Optional.of(new LabClock(chain, storage, time.clock(), peers)) : Optional.empty();
+        this.blocks = new ProposalRules(chain, consensus, mempool, checks, clock, rules, time.timers());
         this.node = node;
         this.finalBlocks = finalBlocks;
         this.self = self;
-        this.peers = new QuorumPeers(consensus);
+
         this.monotonicMillis = time.monotonicMillis();
         this.timers = time.timers();
         this.tickMillis = Math.clamp(chain.genesis().spacingMillis() / 20, 5, 50);
@@ -121,9 +142,11 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
         this.proposals = new Proposals(mempool, random, validator::proposed);
-        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, random);
+        this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random);
         this.stalls = new StallDetector(self.key(), validator);
         this.restores = new RestoreWatch(chain, consensus);
+        this.router =
+                new QuorumRouter(chain, consensus, peers, validator.candidates(), proposals, inbox, restores, node);
         this.standing = new ConsensusRole(false, false, false, 0, Optional.empty());
     }
 
@@ -148,15 +171,17 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         Validators validators = consensus.state().validators();
         List<PeerLink> others = peers.validators();
         clock.compare(others, validators);
+        rules.tick();
+        labClock.ifPresent(lab -> lab.tick(nowMillis(), clock.isConfirmed()));
         step();
         boolean isDue = !chain.isImporting() && hasWork();
         Optional<String> stall = stalls.look(nowMillis(), height(), isDue, validators, others);
         standing = new ConsensusRole(
                 validator.isActive(),
-                validator.isVoting() && !restores.isAbandoned(),
+                validator.isVoting() && !restores.isAbandoned() && !chain.needsNewerRules(),
                 restores.isAbandoned(),
                 validator.slots().current(),
-                restores.problem().or(() -> stall));
+                RulesStanding.outdated(chain).or(restores::problem).or(() -> stall));
     }
 
     private void step() {
@@ -189,6 +214,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     private boolean isCaughtUp() {
         return !chain.isImporting()
+                && !chain.needsNewerRules()
                 && chain.head().hash().equals(consensus.state().tip());
     }
 
@@ -205,6 +231,16 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 consensus.state().validators(),
                 any -> any.equals(self.key()) || peers.isConnected(any),
                 new FinalityReader(chain, consensus).newcomerWithoutVotes());
+    }
+
+    /** The switch to the next rules. */
+    public RulesSwitch rules() {
+        return rules;
+    }
+
+    /** Empty without a lab. */
+    public Optional<LabClock> labClock() {
+        return labClock;
     }
 
     /** Allows a validator to vote without its history. The operator confirms that it cannot contradict itself. */
@@ -238,6 +274,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         if (peers.isValidator(link)) {
             inbox.sendPosition(link, false);
         }
+        inbox.sendSignals(link);
     }
 
     @Override
@@ -249,55 +286,10 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public void received(PeerLink link, Message message) {
         QuorumPeer peer = peers.find(link);
-        if (peer == null) {
-            return;
+        if (peer != null) {
+            router.received(link, peer, message, nowMillis());
+            step();
         }
-        switch (message) {
-            case Message.Consensus content -> inbox.received(link, peer, content, nowMillis());
-            // A stopped node takes no further block of either history.
-            case Message.AnnounceTip _, Message.CompactBlock _ when restores.isAbandoned() -> {}
-            case Message.CompactBlock compact
-            when isProposal(peer, compact) -> {
-                // A validator may not know yet that it was removed.
-                if (peers.isValidator(link)) {
-                    proposals.received(link, compact);
-                }
-            }
-            case Message.BlockTransactions answer when proposals.received(link, answer) -> {}
-            case Message.GetBlockTransactions request
-            when peers.isValidator(link) && candidate(request.block()).isPresent() ->
-                link.send(Proposals.answer(request, candidate(request.block()).orElseThrow()));
-            case Message.Headers(var headers)
-            when peer.forkSearch().isWaiting() -> {
-                peer.forkSearch().answered(headers, hash -> chain.find(hash).isPresent());
-                restores.received(headers, peer.offered());
-            }
-            default -> {
-                List<BlockHeader> headers = headersIn(message);
-                restores.received(headers, peer.offered());
-                if (message instanceof Message.AnnounceTip || message instanceof Message.CompactBlock) {
-                    restores.announced(peer, headers.getLast(), nowMillis());
-                }
-                consensus.offer(peer.offered());
-                node.received(peer.certified(), message);
-            }
-        }
-        step();
-    }
-
-    private static List<BlockHeader> headersIn(Message message) {
-        return switch (message) {
-            case Message.Headers(var headers) -> headers;
-            case Message.AnnounceTip tip -> List.of(tip.header());
-            case Message.CompactBlock compact -> List.of(compact.header());
-            default -> List.of();
-        };
-    }
-
-    /** A block without a certificate, which a validator proposes. */
-    private boolean isProposal(QuorumPeer peer, Message.CompactBlock compact) {
-        BlockHash hash = compact.header().hash();
-        return !peer.offered().containsKey(hash) && chain.find(hash).isEmpty();
     }
 
     @Override
@@ -329,7 +321,10 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
     @Override
     public boolean hasWork() {
-        return mempool.view().pending() > 0 || isBallotOpen();
+        return mempool.view().pending() > 0
+                || isBallotOpen()
+                || rules.isDue()
+                || labClock.filter(LabClock::isBlockDue).isPresent();
     }
 
     /** Whether this node's ballot, or its withdrawal, is not on the chain yet. */

@@ -1,8 +1,11 @@
 package dev.rensa.node.quorum;
 
+import dev.rensa.node.chain.ChainView;
+import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.LinkedHashMap;
@@ -15,14 +18,17 @@ import org.jspecify.annotations.Nullable;
 /** The connections of a node of a quorum network, and which of them lead to validators. Writer thread only. */
 final class QuorumPeers {
     private final Map<PeerLink, QuorumPeer> peers = new LinkedHashMap<>();
+    private final ChainView chain;
     private final VotingConsensus consensus;
 
-    QuorumPeers(VotingConsensus consensus) {
+    QuorumPeers(ChainView chain, VotingConsensus consensus) {
+        this.chain = chain;
         this.consensus = consensus;
     }
 
     QuorumPeer add(PeerLink link) {
-        QuorumPeer peer = new QuorumPeer(new CertifiedLink(link, consensus));
+        QuorumPeer peer = new QuorumPeer(
+                new CertifiedLink(link, consensus, () -> chain.head().header().version()));
         peers.put(link, peer);
         return peer;
     }
@@ -50,6 +56,20 @@ final class QuorumPeers {
 
     void sendToValidators(Message message) {
         validators().forEach(link -> link.send(message));
+    }
+
+    /** Sends to the peers that know rules 2. Released nodes ban the sender of a message that they do not know. */
+    void sendToUpgraded(QuorumMessage message) {
+        Message encoded = message.toMessage();
+        peers.keySet().stream().filter(QuorumPeers::isUpgraded).toList().forEach(link -> link.send(encoded));
+    }
+
+    static boolean isUpgraded(PeerLink link) {
+        return link.info().knownRules() >= RulesVersion.ASSETS;
+    }
+
+    List<PeerInfo> infos() {
+        return peers.keySet().stream().map(PeerLink::info).toList();
     }
 
     void ban(PublicKey key, Rejection rejection) {

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
  */
 final class ValidatorClock {
     private final AdjustedClock clock;
+    private boolean isConfirmed;
 
     ValidatorClock(AdjustedClock clock) {
         this.clock = clock;
@@ -34,7 +35,13 @@ final class ValidatorClock {
                 .toArray();
         // Of two middle values, the one closer to the local clock counts.
         long median = Math.clamp(0, ahead[(ahead.length - 1) / 2], ahead[ahead.length / 2]);
-        boolean isWrong = ahead.length >= validators.quorum() && Math.abs(median) > Chain.MAX_FUTURE_MILLIS;
+        isConfirmed = ahead.length >= validators.quorum();
+        boolean isWrong = isConfirmed && Math.abs(median) > Chain.MAX_FUTURE_MILLIS;
         clock.correctBy(isWrong ? median : 0);
+    }
+
+    /** Whether the clocks of a quorum were compared. */
+    boolean isConfirmed() {
+        return isConfirmed;
     }
 }

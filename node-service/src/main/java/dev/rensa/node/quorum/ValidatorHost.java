@@ -28,7 +28,7 @@ interface ValidatorHost {
     /** Whether the head is a block that changed the validators. */
     boolean isAtEndOfEpoch();
 
-    /** Whether transactions wait for a block, or this node wants to change the validators. */
+    /** Whether transactions wait for a block, or this node wants to change the validators, the rules or the time. */
     boolean hasWork();
 
     /** A new block on top of the head for a slot that this validator leads; empty while it cannot be made. */
@@ -41,7 +41,7 @@ interface ValidatorHost {
      */
     void judge(Block block, Consumer<Optional<Rejection>> whenDone);
 
-    /** Whether the time of a new block is acceptable now. */
+    /** Whether the rules and the time of a new block are acceptable now. */
     boolean isInTime(BlockHeader header);
 
     /** Penalises a validator for an invalid proposal. */

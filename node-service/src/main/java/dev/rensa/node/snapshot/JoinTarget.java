@@ -79,6 +79,7 @@ final class JoinTarget {
     private Optional<BlockEntry> newestBuried() {
         long height = chain.bestHeader().height() - interval - buried;
         height -= Math.floorMod(height, interval);
-        return height > 0 ? chain.bestAt(height) : Optional.empty();
+        // The state may have a format that this program does not know.
+        return height > 0 && !chain.needsNewerRules() ? chain.bestAt(height) : Optional.empty();
     }
 }

@@ -280,6 +280,9 @@ final class HeaderSync {
 
     private void ask(
             SyncPeer peer, Optional<BlockEntry> continuation, Optional<BlockHash> from, Collection<SyncPeer> peers) {
+        if (chain.needsNewerRules()) {
+            return;
+        }
         List<BlockHash> locator = new ArrayList<>(chain.locator());
         from.ifPresent(hash -> {
             // The locator covers only the best branch. Without this, the peer would send the same headers again.
@@ -359,7 +362,14 @@ final class HeaderSync {
         peer.distrust();
         long pause = REFUSED_PAUSE_MILLIS;
         switch (rejection.reason().fault()) {
-            case SENDER -> peer.link().penalise(100, rejection);
+            case SENDER -> {
+                // P-4: a peer with an unknown version may be newer rather than malicious.
+                if (rejection.reason() == RejectionReason.UNKNOWN_VERSION) {
+                    peer.link().disconnect(rejection);
+                } else {
+                    peer.link().penalise(100, rejection);
+                }
+            }
             case TOO_EARLY -> {
                 if (rejection.reason() == RejectionReason.UNKNOWN_PARENT) {
                     peer.link().penalise(20, rejection);

@@ -1,8 +1,12 @@
 package dev.rensa.node.api;
 
 import static dev.rensa.node.api.ApiClient.expectProblem;
+import static dev.rensa.node.peer.PeerNode.await;
 import static io.restassured.RestAssured.given;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
+import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.Sha256;
@@ -17,11 +21,13 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.response.ValidatableResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +117,38 @@ class LabValidatorApiTest {
     @Test
     void shouldRefuseToAddAKeyThatNoPeerHas() {
         expectProblem(given().put("/validators/" + "53".repeat(32)).then(), 409, "unsafe-change");
+    }
+
+    @Test
+    void shouldSwitchTheRulesAndThenMoveTheClock() {
+        given().delete("/validators/rules")
+                .then()
+                .statusCode(200)
+                .body("rules.current", is(1))
+                .body("rules.armed.size()", is(0));
+        expectProblem(given().put("/validators/rules/3").then(), 400, "unknown-version");
+
+        given().put("/validators/rules/2").then().statusCode(200);
+        await(
+                "the rules switch",
+                () -> given().get("/status").path("ledger.rules").equals(2));
+        long target = System.currentTimeMillis() + Duration.ofDays(200).toMillis();
+        expectProblem(moveClock(target * 1_000), 400, "malformed-request");
+        moveClock(target).statusCode(200).body("timeMillis", greaterThanOrEqualTo(target));
+
+        await("a block has the new time", () -> given().get("/status").<Long>path("tipTimestampMillis") >= target);
+        given().get("/status")
+                .then()
+                .body("ready", is(true))
+                .body("timeMillis", lessThan(target))
+                .body("clock.problem", nullValue());
+    }
+
+    private static ValidatableResponse moveClock(long timeMillis) {
+        return given().contentType("application/json")
+                .body(Map.of("timeMillis", timeMillis))
+                .put("/lab/clock")
+                .then();
     }
 
     @ParameterizedTest

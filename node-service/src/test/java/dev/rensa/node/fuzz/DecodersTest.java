@@ -40,9 +40,11 @@ class DecodersTest {
 
     private static final Set<String> READ_OWN_DATA = Set.of(
             "AssetIndex",
+            "ArmingOrder",
             "Ballot",
             "Epochs",
             "Evidence",
+            "LabClock",
             "MempoolFile",
             "OwnVotes",
             "Records",

@@ -2,6 +2,7 @@ package dev.rensa.node.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.TestNetwork;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.peer.link.PeerLink;
@@ -44,7 +45,9 @@ class CertifiedLinkTest {
                 return OptionalLong.of(90_000);
             }
         };
-        QuorumPeers peers = new QuorumPeers(new VotingConsensus(GENESIS, GENESIS.networkHash(), new InMemoryStorage()));
+        QuorumPeers peers = new QuorumPeers(
+                Chain.open(GENESIS, new InMemoryStorage(), 1),
+                new VotingConsensus(GENESIS, GENESIS.networkHash(), new InMemoryStorage()));
 
         assertThat(peers.add(link).certified().clockAheadMillis()).hasValue(90_000);
     }

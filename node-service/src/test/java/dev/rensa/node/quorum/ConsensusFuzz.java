@@ -3,8 +3,10 @@ package dev.rensa.node.quorum;
 import dev.rensa.node.fuzz.FuzzCheck;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.finality.EpochState;
+import dev.rensa.node.quorum.rules.ArmingSignal;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
 import dev.rensa.protocol.quorum.Validators;
@@ -37,6 +39,9 @@ public final class ConsensusFuzz {
                                 .map(vote -> Certificate.of(List.of(vote), VALIDATORS))
                                 .toList()),
                         new QuorumMessage.GetProposal(BlockHash.ZERO),
+                        new QuorumMessage.Armed(List.of(ArmingSignal.sign(
+                                KEY.publicKey(), 2, 7, BlockHash.ZERO, hash -> Schnorr.sign(KEY, hash, new byte[32])))),
+                        new QuorumMessage.LabTime(7),
                         new QuorumMessage.Position(7, 9, true))
                 .map(ConsensusFuzz::encode)
                 .toList();
@@ -48,7 +53,10 @@ public final class ConsensusFuzz {
         switch (message) {
             case QuorumMessage.Votes(var votes) -> votes.forEach(tally::received);
             case QuorumMessage.Certificates(var certificates) -> certificates.forEach(tally::received);
-            case QuorumMessage.GetProposal _, QuorumMessage.Position _ -> {}
+            case QuorumMessage.GetProposal _,
+                    QuorumMessage.Position _,
+                    QuorumMessage.Armed _,
+                    QuorumMessage.LabTime _ -> {}
         }
         if (tally.slots().current() > 2) {
             throw new AssertionError("only slot 1 has signed votes, but a later one is decided");

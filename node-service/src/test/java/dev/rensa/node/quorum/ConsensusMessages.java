@@ -1,6 +1,8 @@
 package dev.rensa.node.quorum;
 
 import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.quorum.rules.ArmingSignal;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Vote;
@@ -32,6 +34,27 @@ public final class ConsensusMessages {
     /** A position that answers a question. */
     public static Message answer(long height, long slot) {
         return new QuorumMessage.Position(height, slot, true).toMessage();
+    }
+
+    public static Message armed(ArmingSignal... signals) {
+        return new QuorumMessage.Armed(List.of(signals)).toMessage();
+    }
+
+    public static Message labTime(long aheadMillis) {
+        return new QuorumMessage.LabTime(aheadMillis).toMessage();
+    }
+
+    public static List<ArmingSignal> signalsIn(Message message) {
+        return content(message) instanceof QuorumMessage.Armed(var signals) ? signals : List.of();
+    }
+
+    /** Whether a program that knows only rules 1 can decode a message. */
+    public static boolean isOfRules1(Message message) {
+        return switch (content(message)) {
+            case QuorumMessage.Armed _, QuorumMessage.LabTime _ -> false;
+            case Message.CompactBlock compact -> compact.header().version() == RulesVersion.COIN;
+            default -> true;
+        };
     }
 
     public static List<Vote> votesIn(Message message) {

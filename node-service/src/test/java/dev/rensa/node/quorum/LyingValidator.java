@@ -96,6 +96,7 @@ public final class LyingValidator {
     private Message twinOf(Message.CompactBlock block) {
         BlockHeader h = block.header();
         BlockHeader twin = new BlockHeader(
+                h.version(),
                 h.height(),
                 h.parent(),
                 Block.transactionsRoot(List.of()),

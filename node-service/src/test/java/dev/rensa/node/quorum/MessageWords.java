@@ -21,6 +21,11 @@ public final class MessageWords {
                         .collect(Collectors.joining(", "));
             case QuorumMessage.GetProposal(var block) -> "proposal? " + shorten(block);
             case QuorumMessage.Position position -> position.toString();
+            case QuorumMessage.Armed(var signals) ->
+                signals.stream()
+                        .map(signal -> shorten(signal.validator()) + " armed for " + signal.rules())
+                        .collect(Collectors.joining(", "));
+            case QuorumMessage.LabTime time -> time.toString();
         };
     }
 

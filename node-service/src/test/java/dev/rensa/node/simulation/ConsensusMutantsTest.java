@@ -41,6 +41,9 @@ class ConsensusMutantsTest {
             FormerAnswersTest.class,
             TrustedBlockTest.class,
             RestoreRulesTest.class,
+            RulesSwitchTest.class,
+            LedgerTimeTest.class,
+            UnknownRulesTest.class,
             ValidatorOperationTest.class);
 
     private record Mutant(String type, String code, String replacement) {

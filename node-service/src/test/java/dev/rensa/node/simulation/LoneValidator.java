@@ -7,6 +7,8 @@ import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -19,6 +21,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,19 +31,27 @@ final class LoneValidator {
     /** Enough for a tick and a validation, and far below any timeout. */
     private static final long MOMENT_MILLIS = 120;
 
-    final World world = World.ofValidators(1, 4);
-    final SimulatedNode node = world.addNode(Mischief.NONE);
-    final List<ScriptedValidator> others = IntStream.range(1, 4)
-            .mapToObj(index -> new ScriptedValidator(world, SimulatedNode.keyOf(index)))
-            .collect(Collectors.toCollection(ArrayList::new));
+    final World world;
+    final SimulatedNode node;
+    final List<ScriptedValidator> others;
 
     /** The validator whose link the test watches. */
-    final ScriptedValidator peer = others.getFirst();
+    final ScriptedValidator peer;
 
     private final List<Message> heard = new ArrayList<>();
 
-    /** Begins in a slot from which three other validators lead in a row. */
     LoneValidator() {
+        this(RulesVersion.COIN);
+    }
+
+    /** Begins in a slot from which three other validators lead in a row. */
+    LoneValidator(int rules) {
+        world = World.ofValidators(1, 4, rules);
+        node = world.addNode(Mischief.NONE);
+        others = IntStream.range(1, 4)
+                .mapToObj(index -> new ScriptedValidator(world, SimulatedNode.keyOf(index)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        peer = others.getFirst();
         node.setClock(0);
         answerAll();
         while (!node.epoch()
@@ -158,6 +169,30 @@ final class LoneValidator {
         return ask(ConsensusMessages.question(node.height(), slot)).stream()
                 .flatMap(message -> ConsensusMessages.certificatesIn(message).stream())
                 .toList();
+    }
+
+    /** Whether the node votes for this block when the leader of the current slot proposes it. */
+    boolean votesFor(Block block) {
+        long slot = node.slot();
+        return hasVoted(slot, VoteKind.NOTARIZE, propose(block).hash());
+    }
+
+    /** The others skip their slots. Returns the header that the node proposes in its next one. */
+    Optional<BlockHeader> nextOwnProposal() {
+        ask();
+        do {
+            decide(node.slot(), VoteKind.SKIP, BlockHash.ZERO);
+        } while (!node.epoch()
+                .validators()
+                .leader(node.slot())
+                .equals(node.key().key()));
+        world.runFor(1_000);
+        List<Message> sent = peer.takeHeard();
+        heard.addAll(sent);
+        return sent.stream()
+                .filter(Message.CompactBlock.class::isInstance)
+                .map(message -> ((Message.CompactBlock) message).header())
+                .findFirst();
     }
 
     boolean isVoting() {

@@ -8,11 +8,13 @@ import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
 import dev.rensa.node.peer.message.ShortIds;
+import dev.rensa.node.quorum.rules.ArmingSignal;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.Statement;
@@ -36,6 +38,7 @@ final class ScriptedValidator {
     private final Map<SimulatedNode, Link> links = new HashMap<>();
     private final List<Message> heard = new ArrayList<>();
     private int points;
+    private String agent = PeerInfo.agentOf("test");
 
     ScriptedValidator(World world, PrivateKey key) {
         this.world = world;
@@ -79,6 +82,26 @@ final class ScriptedValidator {
         return Vote.sign(statement, world.money().genesis().networkHash(), key);
     }
 
+    /** Its links from now on are those of a program that knows only rules 1. */
+    ScriptedValidator asReleased() {
+        agent = "rensa/0.1.0";
+        return this;
+    }
+
+    /** A signal that is dated ahead of the true time. */
+    ArmingSignal signal(int rules, long aheadMillis) {
+        return ArmingSignal.sign(
+                key(),
+                rules,
+                world.schedule().nowMillis() + aheadMillis,
+                world.money().genesis().networkHash(),
+                hash -> Schnorr.sign(key, hash, new byte[32]));
+    }
+
+    static Block under(int rules, Block block) {
+        return block.withHeader(block.header().withVersion(rules));
+    }
+
     /** A statement of the epoch that a node is in. */
     static Statement statement(SimulatedNode node, long slot, VoteKind kind, BlockHash block) {
         return new Statement(node.epoch().validators().epochId(node.epoch().epoch()), slot, kind, block);
@@ -89,6 +112,7 @@ final class ScriptedValidator {
         HeaderTemplate template = on.chain().template(world.schedule().nowMillis() + aheadMillis);
         return new Block(
                 new BlockHeader(
+                        template.rules(),
                         template.height(),
                         template.parent(),
                         Block.transactionsRoot(transactions),
@@ -137,7 +161,7 @@ final class ScriptedValidator {
             this.info = new PeerInfo(
                     new NodeKey(key.publicKey()),
                     "script",
-                    "test",
+                    agent,
                     false,
                     new PeerAddress("script", 7_000),
                     Optional.empty(),

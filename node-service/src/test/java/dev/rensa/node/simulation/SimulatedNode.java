@@ -30,6 +30,7 @@ import dev.rensa.node.quorum.ValidatorLab;
 import dev.rensa.node.quorum.finality.EpochState;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.node.quorum.finality.VotingConsensus;
+import dev.rensa.node.quorum.rules.RulesSwitch;
 import dev.rensa.node.snapshot.SnapshotProgress;
 import dev.rensa.protocol.api.ValidatorBehaviour;
 import dev.rensa.protocol.block.Block;
@@ -37,6 +38,7 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Schnorr;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.quorum.Certificate;
 import dev.rensa.protocol.quorum.Statement;
@@ -86,6 +88,7 @@ final class SimulatedNode implements NodeListener {
     private Optional<QuorumNode> quorum = Optional.empty();
     private Optional<ValidatorLab> validatorLab = Optional.empty();
     private Chain chain;
+    private AdjustedClock ledgerClock;
     private Mempool mempool;
     private NodeCore core;
     private Lab lab;
@@ -97,6 +100,9 @@ final class SimulatedNode implements NodeListener {
 
     private int refusedBranches;
     private boolean up;
+
+    /** The setting that arms it. */
+    private int armedRules;
 
     /** Whether the lab has made its validator lie, or another node has its key. */
     private boolean mayContradictItself;
@@ -160,6 +166,7 @@ final class SimulatedNode implements NodeListener {
                             new ProofOfWork(genesis)));
             trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
+            ledgerClock = new AdjustedClock(chain, clock);
             mempool = new Mempool(chain, MempoolLimits.DEFAULT, this);
             int thisLife = life;
             Timers timers = (delay, task) -> world.schedule().after(delay, () -> {
@@ -179,7 +186,7 @@ final class SimulatedNode implements NodeListener {
                     joinsFromSnapshot,
                     (_, _) -> false,
                     this);
-            quorum = votes.map(consensus -> takePart(consensus, clock, timers));
+            quorum = votes.map(consensus -> takePart(consensus, timers));
             validatorLab = quorum.map(it -> new ValidatorLab(it, votes.orElseThrow(), self(), storage));
             lab = new Lab(validatorLab.<PeerEvents>map(it -> it).orElse(core), clock, timers, Random::new);
             told.clear();
@@ -196,7 +203,7 @@ final class SimulatedNode implements NodeListener {
         });
     }
 
-    private QuorumNode takePart(VotingConsensus consensus, InstantSource clock, Timers timers) {
+    private QuorumNode takePart(VotingConsensus consensus, Timers timers) {
         return new QuorumNode(
                 chain,
                 consensus,
@@ -206,13 +213,19 @@ final class SimulatedNode implements NodeListener {
                 core,
                 block -> core.mined(block, _ -> {}),
                 self(),
-                new QuorumNode.Time(new AdjustedClock(chain, clock), world.schedule()::nowMillis, timers),
+                new QuorumNode.Time(ledgerClock, world.schedule()::nowMillis, timers),
                 new Random(random.nextLong()),
                 world.validatorEvents(this));
     }
 
     private QuorumNode.Self self() {
-        return new QuorumNode.Self(secret.publicKey(), this::sign, Money.miner(index));
+        return new QuorumNode.Self(
+                secret.publicKey(),
+                this::sign,
+                hash -> Schnorr.sign(secret, hash, new byte[32]),
+                Money.miner(index),
+                armedRules,
+                world.hasLabClocks());
     }
 
     private Vote sign(Statement statement) {
@@ -256,6 +269,26 @@ final class SimulatedNode implements NodeListener {
         kill();
         trusted = Optional.of(block);
         start();
+    }
+
+    /** Starts it with {@code rensa.arm-rules}. */
+    void restartArmedFor(int rules) {
+        kill();
+        armedRules = rules;
+        start();
+    }
+
+    AdjustedClock ledgerClock() {
+        return ledgerClock;
+    }
+
+    RulesSwitch rulesSwitch() {
+        return quorum.orElseThrow().rules();
+    }
+
+    /** The version of its head. */
+    int rules() {
+        return chain.head().header().version();
     }
 
     boolean hasAllBodies() {
@@ -487,7 +520,7 @@ final class SimulatedNode implements NodeListener {
                                 Money.key(1_000_000L + names++ * 1_000 + index).publicKey())
                         : key,
                 toString(),
-                "simulation",
+                PeerInfo.agentOf("simulation"),
                 outbound,
                 address,
                 Optional.of(address),

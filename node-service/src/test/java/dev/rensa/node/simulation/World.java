@@ -10,6 +10,7 @@ import dev.rensa.node.quorum.finality.VotingConsensus;
 import dev.rensa.node.sync.SyncProgress;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -55,6 +56,7 @@ final class World {
     private long maxBackgroundMillis = 20;
     private boolean busy = true;
     private boolean pinned;
+    private boolean hasLabClocks;
     private boolean marksFirstStarts = true;
     private long blocksMined;
 
@@ -76,10 +78,15 @@ final class World {
 
     /** A network that agrees by votes. The first nodes that are added are its validators. */
     static World ofValidators(long seed, int count) {
+        return ofValidators(seed, count, RulesVersion.COIN);
+    }
+
+    /** The same with the rules of its genesis. */
+    static World ofValidators(long seed, int count, int rules) {
         List<PublicKey> keys = IntStream.range(0, count)
                 .mapToObj(index -> SimulatedNode.keyOf(index).publicKey())
                 .toList();
-        return new World(seed, new Money(MAX_BLOCK_BYTES, new QuorumRules(new Validators(keys), 20_000)));
+        return new World(seed, new Money(MAX_BLOCK_BYTES, new QuorumRules(new Validators(keys), 20_000, rules)));
     }
 
     private World(long seed, Money money) {
@@ -112,6 +119,16 @@ final class World {
         return marksFirstStarts
                 && node.key().key().equals(SimulatedNode.keyOf(node.index()).publicKey())
                 && node.validators().contains(node.key().key());
+    }
+
+    /** For the nodes that start from now on. */
+    World withLabClocks(boolean enabled) {
+        hasLabClocks = enabled;
+        return this;
+    }
+
+    boolean hasLabClocks() {
+        return hasLabClocks;
     }
 
     VoteAudit audit() {

@@ -1,5 +1,6 @@
 package dev.rensa.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +62,17 @@ public record StatusView(
      *
      * @param rules the version of the tip's rules; assets exist from 2 on
      * @param timeMillis the time that a block would get now. Deadlines and last days refer to it
+     * @param neededRules the version that the node must know to follow the network again; absent while it follows
      */
-    public record LedgerView(int rules, long timeMillis) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record LedgerView(
+            int rules, long timeMillis, @Nullable Integer neededRules) {
+
+        /** The ledger of a node that follows the network. */
+        public LedgerView(int rules, long timeMillis) {
+            this(rules, timeMillis, null);
+        }
+    }
 
     /**
      * The progress of synchronisation.

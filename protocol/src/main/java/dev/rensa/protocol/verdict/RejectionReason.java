@@ -118,6 +118,7 @@ public enum RejectionReason {
     NOT_A_VALIDATOR(178, OURS),
     BALLOT_OPEN(179, OURS),
     UNSAFE_CHANGE(180, OURS),
+    ARMED_BY_SETTING(185, OURS),
 
     // Local failures.
     NOT_READY(190, OURS),

@@ -34,6 +34,7 @@ public final class RejectionStatus {
                     LAB_OFF,
                     NOT_A_VALIDATOR,
                     BALLOT_OPEN,
+                    ARMED_BY_SETTING,
                     UNSAFE_CHANGE -> 409;
             case SIZE_LIMIT, BODY_TOO_LARGE -> 413;
             // Well-formed, but breaks a rule of the network.

@@ -45,6 +45,12 @@ public interface NodeConfig {
      */
     Optional<String> trustedBlock();
 
+    /**
+     * Arms this validator for a version of the rules. The network switches when all validators are armed, and cannot
+     * return. The arming waits while a connected node is too old.
+     */
+    Optional<Integer> armRules();
+
     /** Whether the node runs in production. It then refuses the development network, whose faucet key is public. */
     @WithDefault("false")
     boolean production();

@@ -7,6 +7,7 @@ import dev.rensa.node.peer.NodeIdentity;
 import dev.rensa.node.peer.PeerGroup;
 import dev.rensa.node.peer.PeerLimits;
 import dev.rensa.node.peer.PeerTransportConfig;
+import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.tls.PeerTls;
 import dev.rensa.protocol.address.Address;
@@ -81,7 +82,7 @@ public final class NodeSettings {
                     peer.port(),
                     peer.advertisedHost(),
                     facts.name(),
-                    "rensa/" + facts.version(),
+                    PeerInfo.agentOf("rensa/" + facts.version()),
                     allowedKeys(peer),
                     maxBlockBytes,
                     tls(peer),

@@ -72,7 +72,7 @@ public final class Records {
 
     public static HeaderRecord decodeHeader(BlockHash hash, byte[] bytes) {
         return decode(bytes, reader -> {
-            BlockHeader header = BlockHeader.read(reader);
+            BlockHeader header = BlockHeader.readAnyVersion(reader);
             Work work = Work.fromBytes(reader.readBytes(Work.LENGTH));
             BlockState state = BlockState.ofNumber(reader.readU8());
             boolean complete = reader.readU8() == 1;

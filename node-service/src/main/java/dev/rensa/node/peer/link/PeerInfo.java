@@ -2,9 +2,11 @@ package dev.rensa.node.peer.link;
 
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.work.Work;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The information that a peer sent in the handshake.
@@ -24,4 +26,20 @@ public record PeerInfo(
         Optional<PeerAddress> listenAddress,
         long height,
         BlockHash tip,
-        Work work) {}
+        Work work) {
+
+    private static final String RULES = " rules/";
+    private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,8}");
+
+    /** The agent of this program. It names the known rules, because released nodes accept no new field in a hello. */
+    public static String agentOf(String software) {
+        return software + RULES + RulesVersion.NEWEST;
+    }
+
+    /** The newest version of the rules that the peer knows. */
+    public int knownRules() {
+        int at = agent.lastIndexOf(RULES);
+        String version = at < 0 ? "" : agent.substring(at + RULES.length());
+        return VERSION.matcher(version).matches() ? Integer.parseInt(version) : RulesVersion.COIN;
+    }
+}

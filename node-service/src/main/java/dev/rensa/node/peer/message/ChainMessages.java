@@ -30,7 +30,8 @@ final class ChainMessages {
                 tip.header().write(writer);
                 writer.writeBytes(tip.work().toBytes());
             },
-            reader -> new AnnounceTip(BlockHeader.read(reader), Work.fromBytes(reader.readBytes(Work.LENGTH))),
+            reader ->
+                    new AnnounceTip(BlockHeader.readAnyVersion(reader), Work.fromBytes(reader.readBytes(Work.LENGTH))),
             _ -> BlockHeader.BYTES + Work.LENGTH);
 
     static final BodyCodec<GetHeaders> HEADERS_REQUEST = new BodyCodec<>(
@@ -43,7 +44,8 @@ final class ChainMessages {
             Headers.class,
             (writer, answer) -> writer.writeList(
                     BodyCodec.within(MessageLimits.MAX_HEADERS, answer.headers()), (w, header) -> header.write(w)),
-            reader -> new Headers(reader.readList(MessageLimits.MAX_HEADERS, BlockHeader.BYTES, BlockHeader::read)),
+            reader -> new Headers(
+                    reader.readList(MessageLimits.MAX_HEADERS, BlockHeader.BYTES, BlockHeader::readAnyVersion)),
             answer -> answer.headers().size() * BlockHeader.BYTES);
 
     static final BodyCodec<GetBodies> BODIES_REQUEST = new BodyCodec<>(

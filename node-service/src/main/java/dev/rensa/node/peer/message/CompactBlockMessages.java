@@ -47,7 +47,7 @@ final class CompactBlockMessages {
     }
 
     private static CompactBlock read(ByteReader reader) {
-        BlockHeader header = BlockHeader.read(reader);
+        BlockHeader header = BlockHeader.readAnyVersion(reader);
         Work work = Work.fromBytes(reader.readBytes(Work.LENGTH));
         long salt = reader.readLong();
         ShortIds ids = ShortIds.read(reader, Block.MAX_TRANSACTIONS);

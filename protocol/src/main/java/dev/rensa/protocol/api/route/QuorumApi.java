@@ -58,6 +58,30 @@ public interface QuorumApi {
             @PathParam("nodeKey") @HexKey String nodeKey,
             @QueryParam("force") @DefaultValue("false") @Force boolean force);
 
+    /** The network switches when all validators are armed. A version that is in force already changes nothing. */
+    @Administrative
+    @PUT
+    @Path("validators/rules/{version}")
+    @Operation(summary = "Arm this validator for a later version of the rules (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    @APIResponse(responseCode = "409")
+    CompletionStage<ValidatorsView> armRules(
+            @PathParam("version") @Min(1) @Schema(description = "Version of the rules", examples = "2") int version,
+            @QueryParam("force")
+                    @DefaultValue("false")
+                    @Schema(description = "Arm even while connected nodes are too old", examples = "false")
+                    boolean force);
+
+    @Administrative
+    @DELETE
+    @Path("validators/rules")
+    @Operation(summary = "Disarm this validator before the rules switch (administrative)")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "404")
+    @APIResponse(responseCode = "409")
+    CompletionStage<ValidatorsView> disarmRules();
+
     /** For a network that has no quorum without this validator. */
     @Administrative
     @POST
