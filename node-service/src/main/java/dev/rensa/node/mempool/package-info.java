@@ -7,6 +7,18 @@
 /// **Every offer is planned before anything changes.** The plan contains what the offer would replace and
 /// evict. A rejected offer changes nothing, and a dry run executes the same code without the last step.
 ///
+/// **Version 2 is applied after its sender's own pending transactions.** A `Projection` holds that state until
+/// the next block, so a chain of dependent transactions costs linear work. Other senders do not count, as with
+/// coins. A coin payment depends only on nonce and balance, so it needs no projection.
+///
+/// **Checks have budgets, because transactions can be free.** Offers, rechecks and selection each get a
+/// `Workload`. An offer beyond the budget or behind a nonce gap is accepted unchecked. Refusing it would leave a
+/// gap on nodes that are a block behind. Selection applies everything again, so no block depends on a check here.
+///
+/// **A failing transaction is dropped, not parked.** Parked transactions would have to be checked after every
+/// block. All nodes recheck in turns after each block and tick, and a leader drops what fails in its draft. The
+/// sender's later nonces are then queued, so they are no reason to propose a block.
+///
 /// **Fee advice comes from two visible figures.** These are the mempool's content compared with the space of
 /// the next blocks, and whether recent blocks were full. Without competition the advice is the minimum fee of
 /// the genesis.

@@ -1,5 +1,8 @@
 /// Block templates and the search for a nonce.
 ///
+/// **Transactions are selected with the rules and the time of the template.** Validators apply the block with the
+/// same values, so a day that ends in between cannot make it invalid.
+///
 /// **The hash rate is limited.** The default is 20,000 hashes per second, so three nodes use a small part of
 /// one laptop core. `POST /mine` ignores the limit, because a caller waits for the result.
 ///

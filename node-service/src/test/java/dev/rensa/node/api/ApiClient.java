@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
@@ -47,7 +48,8 @@ final class ApiClient {
     }
 
     /** A transaction's fields as JSON; the map may be changed. */
-    static Map<String, Object> fields(Transaction transaction) {
+    static Map<String, Object> fields(Transaction signed) {
+        CoinTransaction transaction = (CoinTransaction) signed;
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("networkId", HexFormat.of().toHexDigits(transaction.networkId()));
         fields.put("sender", TestNetwork.address(transaction.sender()));

@@ -17,13 +17,22 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The API for waiting transactions and dry runs. */
@@ -52,6 +61,22 @@ class MempoolApiTest {
         get(path + "&state=queued")
                 .body("transactions.nonce", contains(7))
                 .body("transactions.missingNonce", contains(5));
+    }
+
+    @Test
+    void shouldReadTheLargestTransactionAsRawAndRefuseVersion2UnderRules1() {
+        PrivateKey key = TestNetwork.key(30);
+        AssetDefinition longest =
+                new AssetDefinition(key.publicKey(), "A".repeat(12), "n".repeat(100), 0, 0, 0, Set.of());
+        List<AssetOperation> operations = Collections.nCopies(100, new AssetOperation.Define(longest, "m".repeat(256)));
+        Transaction largest = AssetBody.of(Genesis.networkId(TestNetwork.NETWORK), key.publicKey(), 0, operations)
+                .sign(key, TestNetwork.NETWORK, new byte[32]);
+        assertThat(largest.size()).isEqualTo(Transaction.LARGEST_BYTES);
+
+        ApiClient.expectProblem(
+                ApiClient.submitJson(Map.of("raw", HexFormat.of().formatHex(largest.toBytes()))),
+                400,
+                "unknown-version");
     }
 
     @Test

@@ -15,6 +15,10 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.ExecutionResult;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.execution.StateTransition;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.Retargeting;
 import dev.rensa.protocol.money.Amount;
@@ -22,6 +26,7 @@ import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.CompactTarget;
 import dev.rensa.protocol.work.Work;
@@ -41,7 +46,10 @@ final class FakeChain implements ChainView {
     private final BlockHash networkHash;
     private final Map<PublicKey, Account> accounts = new HashMap<>();
     private final Map<TransactionId, TransactionPosition> positions = new HashMap<>();
+    private final Map<StateKey, StateEntry> others = new HashMap<>();
     private final List<Block> blocks = new ArrayList<>();
+
+    private long reads;
 
     FakeChain(long minimumFee) {
         this(minimumFee, 4_194_304);
@@ -76,6 +84,30 @@ final class FakeChain implements ChainView {
         accounts.put(key, new Account(Amount.ofMon(mon), account(key).nextNonce()));
     }
 
+    /** How many entries were read. */
+    long reads() {
+        return reads;
+    }
+
+    /** Applies transactions of any version with the real rules, and puts their block on top. */
+    ChainChange execute(List<Transaction> transactions, BlockContext context) {
+        StateOverlay state = new StateOverlay(this);
+        for (Transaction transaction : transactions) {
+            if (StateTransition.apply(transaction, context, state) instanceof ExecutionResult.Rejected rejected) {
+                throw new AssertionError(rejected.rejection());
+            }
+        }
+        for (StateEntry entry : state.changed()) {
+            if (entry instanceof AccountState account) {
+                accounts.put(account.key(), new Account(account.balance(), account.nextNonce()));
+            } else {
+                others.put(entry.stateKey(), entry);
+            }
+        }
+        ChainHead fork = head();
+        return new ChainChange(fork, List.of(), List.of(append(transactions)), head());
+    }
+
     /** Puts a block on top and tells the change. */
     ChainChange connect(List<Transaction> transactions) {
         ChainHead fork = head();
@@ -94,7 +126,7 @@ final class FakeChain implements ChainView {
         return new ChainChange(fork, disconnected, connected, head());
     }
 
-    private Block add(List<Transaction> transactions) {
+    private Block append(List<Transaction> transactions) {
         BlockHeader header = new BlockHeader(
                 blocks.size(),
                 blocks.getLast().hash(),
@@ -106,7 +138,15 @@ final class FakeChain implements ChainView {
                 0);
         Block block = new Block(header, transactions);
         for (int i = 0; i < transactions.size(); i++) {
-            Transaction transaction = transactions.get(i);
+            positions.put(transactions.get(i).id(), new TransactionPosition(block.hash(), block.height(), i));
+        }
+        blocks.add(block);
+        return block;
+    }
+
+    private Block add(List<Transaction> transactions) {
+        for (Transaction each : transactions) {
+            CoinTransaction transaction = (CoinTransaction) each;
             AccountState sender = account(transaction.sender());
             accounts.put(
                     transaction.sender(),
@@ -115,15 +155,14 @@ final class FakeChain implements ChainView {
             accounts.put(
                     transaction.recipient(),
                     new Account(recipient.balance().plus(transaction.amount()), recipient.nextNonce()));
-            positions.put(transaction.id(), new TransactionPosition(block.hash(), block.height(), i));
         }
-        blocks.add(block);
-        return block;
+        return append(transactions);
     }
 
     private Block takeBack() {
         Block block = blocks.removeLast();
-        for (Transaction transaction : block.transactions().reversed()) {
+        for (Transaction each : block.transactions().reversed()) {
+            CoinTransaction transaction = (CoinTransaction) each;
             AccountState sender = account(transaction.sender());
             accounts.put(
                     transaction.sender(), new Account(sender.balance().plus(transaction.cost()), transaction.nonce()));
@@ -179,7 +218,10 @@ final class FakeChain implements ChainView {
 
     @Override
     public StateEntry entry(StateKey key) {
-        PublicKey owner = ((AccountKey) key).account();
+        reads++;
+        if (!(key instanceof AccountKey(PublicKey owner))) {
+            return others.getOrDefault(key, key.absent());
+        }
         Account account = accounts.getOrDefault(owner, Account.EMPTY);
         return new AccountState(owner, account.balance(), account.nextNonce());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.RecordingListener.Eviction;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.List;
@@ -46,7 +47,7 @@ class MempoolChainTest {
 
     @Test
     void shouldLeaveOutOfABlockWhatFailsAndWhatFollowsIt() {
-        Transaction fits = alice().nonce(0).amount(5).fee(30).build();
+        CoinTransaction fits = alice().nonce(0).amount(5).fee(30).build();
         Transaction overflows = alice().nonce(1).amount(50).fee(30).build();
         Transaction follows = alice().nonce(2).amount(1).fee(30).build();
         Transaction other = Offers.from(chain, BOB).amount(5).build();

@@ -45,9 +45,9 @@ record Offers(int networkId, PublicKey sender, long nonce, long amount, long fee
         return new Offers(networkId, sender, nonce, amount, fee, validUntil, value);
     }
 
-    Transaction build() {
+    CoinTransaction build() {
         byte[] memoBytes = memo.getBytes(StandardCharsets.UTF_8);
-        return Transaction.decode(new ByteWriter(CoinTransaction.MAX_BYTES)
+        return (CoinTransaction) Transaction.decode(new ByteWriter(CoinTransaction.MAX_BYTES)
                 .writeU8(CoinTransaction.VERSION)
                 .writeInt(networkId)
                 .writeFixed(sender)

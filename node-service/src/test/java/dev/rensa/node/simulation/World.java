@@ -96,6 +96,12 @@ final class World {
         this.observer = new Observer(this);
     }
 
+    /** One validator under rules 2, whose blocks hold the largest transactions. */
+    static World ofLargeBlocks(long seed) {
+        Validators one = new Validators(List.of(SimulatedNode.keyOf(0).publicKey()));
+        return new World(seed, new Money(1 << 20, new QuorumRules(one, 20_000, RulesVersion.ASSETS)));
+    }
+
     /** For the nodes that are added from now on. */
     World limitReorganisations(int depth) {
         maxReorganisationDepth = depth;

@@ -3,6 +3,7 @@ package dev.rensa.node.app.thread;
 import dev.rensa.node.api.Submissions;
 import dev.rensa.node.mempool.Admission;
 import dev.rensa.node.mempool.Trial;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.service.http.ProblemException;
@@ -28,7 +29,17 @@ public final class SubmissionQueue implements Submissions {
     /** Transactions that are handed over at once. */
     private static final int MAX_TOGETHER = 2_000;
 
-    private record Offer(Transaction transaction, CompletableFuture<Admission> answer) {}
+    private record Offer(Transaction transaction, CompletableFuture<Admission> answer) {
+
+        /** A large transaction counts as several, because no budget of request bodies covers single ones. */
+        int places() {
+            return Math.ceilDiv(transaction.size(), CoinTransaction.MAX_BYTES);
+        }
+
+        static int places(List<Offer> offers) {
+            return offers.stream().mapToInt(Offer::places).sum();
+        }
+    }
 
     private final WriterThread writer;
     private final Intake intake;
@@ -62,8 +73,8 @@ public final class SubmissionQueue implements Submissions {
 
     @Override
     public CompletionStage<Admission> submit(Transaction transaction) {
-        enter(1);
         Offer offer = new Offer(transaction, new CompletableFuture<>());
+        enter(offer.places());
         offers.add(offer);
         askForHandover();
         return offer.answer();
@@ -78,6 +89,7 @@ public final class SubmissionQueue implements Submissions {
         CompletableFuture<List<Admission>> answer = new CompletableFuture<>();
         Handover handover = new Handover(
                 transactions,
+                transactions.size(),
                 // Complete on another thread, so that the writer does not build the response.
                 admissions -> answer.completeAsync(() -> admissions),
                 answer::completeExceptionally);
@@ -117,7 +129,7 @@ public final class SubmissionQueue implements Submissions {
             // Clear the flag before draining the queue, so that an offer that arrived meanwhile is also refused here.
             handoverAsked.set(false);
             List<Offer> refused = takeOffers(Integer.MAX_VALUE);
-            waiting.addAndGet(-refused.size());
+            waiting.addAndGet(-Offer.places(refused));
             ProblemException why = cannotTake();
             refused.forEach(offer -> offer.answer().completeExceptionally(why));
         }
@@ -135,6 +147,7 @@ public final class SubmissionQueue implements Submissions {
         }
         new Handover(
                         batch.stream().map(Offer::transaction).toList(),
+                        Offer.places(batch),
                         admissions -> answer(batch, admissions),
                         failure -> batch.forEach(offer -> offer.answer().completeExceptionally(failure)))
                 .begin();
@@ -180,12 +193,18 @@ public final class SubmissionQueue implements Submissions {
     private final class Handover {
 
         private final List<Transaction> transactions;
+        private final int places;
         private final Consumer<List<Admission>> answered;
         private final Consumer<Throwable> failed;
         private final AtomicBoolean ended = new AtomicBoolean();
 
-        Handover(List<Transaction> transactions, Consumer<List<Admission>> answered, Consumer<Throwable> failed) {
+        Handover(
+                List<Transaction> transactions,
+                int places,
+                Consumer<List<Admission>> answered,
+                Consumer<Throwable> failed) {
             this.transactions = transactions;
+            this.places = places;
             this.answered = answered;
             this.failed = failed;
         }
@@ -216,7 +235,7 @@ public final class SubmissionQueue implements Submissions {
             if (!ended.compareAndSet(false, true)) {
                 return false;
             }
-            waiting.addAndGet(-transactions.size());
+            waiting.addAndGet(-places);
             return true;
         }
     }
