@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;
@@ -79,6 +80,7 @@ public final class Bench {
             case 'g' -> ExplorerBench.run(report, run, options.transfers(), options.accounts(), options.seconds());
             case 'h' -> LiveBench.run(report, run, options.seconds());
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
+            case 'j' -> new AssetBench(report, options.holders()).run(work, run);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param singleRequests (f) single requests of a round
  * @param otherPrograms (f) whether Anvil and bitcoind are measured too
  * @param walletTransfers (i) transfers of one account, a round
+ * @param holders (j) accounts with three lots each
  * @param markdown file for the table; empty for none
  */
 record BenchOptions(
@@ -43,9 +44,10 @@ record BenchOptions(
         int singleRequests,
         boolean otherPrograms,
         int walletTransfers,
+        int holders,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghi";
+    static final String ALL_PARTS = "abcdefghij";
 
     /** Each option that takes a value, with its default. */
     private static final Map<String, String> USUAL = Map.of(
@@ -57,17 +59,27 @@ record BenchOptions(
             "--nodes", "3,10,50",
             "--store-blocks", "10000,100000,1000000",
             "--store-accounts", "10000,100000,1000000",
+            "--holders", "1000000",
             "--markdown", "");
 
     /** Small enough to see in some minutes that everything works. */
     private static final Map<String, String> QUICK = Map.of(
-            "--seconds", "10",
-            "--transfers", "100000",
-            "--accounts", "10000",
-            "--peers", "2",
-            "--nodes", "3,10",
-            "--store-blocks", "10000",
-            "--store-accounts", "10000");
+            "--seconds",
+            "10",
+            "--transfers",
+            "100000",
+            "--accounts",
+            "10000",
+            "--peers",
+            "2",
+            "--nodes",
+            "3,10",
+            "--store-blocks",
+            "10000",
+            "--store-accounts",
+            "10000",
+            "--holders",
+            "10000");
 
     /** Parts with their options. */
     static BenchOptions parse(List<String> arguments) {
@@ -106,6 +118,7 @@ record BenchOptions(
                 quick ? 1_000 : 64_000,
                 otherPrograms,
                 quick ? 500 : 30_000,
+                number("--holders", value.apply("--holders")),
                 value.apply("--markdown"));
     }
 
@@ -129,7 +142,7 @@ record BenchOptions(
         }
         if (letters.isEmpty() || !letters.chars().allMatch(letter -> ALL_PARTS.indexOf(letter) >= 0)) {
             throw new IllegalArgumentException(
-                    "bench has no part '" + letters + "'. There are a to i, all and jmh; ./rensa help explains them.");
+                    "bench has no part '" + letters + "'. There are a to j, all and jmh; ./rensa help explains them.");
         }
         return letters;
     }

@@ -26,8 +26,8 @@ class BenchIT {
 
         Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("RENSA_HOME", home)
-                .run(("bench abcfi --quick --networks 1 --seconds 2 --transfers 10000 --accounts 1000 --peers 1"
-                                + " --nodes 3 --markdown " + table)
+                .run(("bench abcfij --quick --networks 1 --seconds 2 --transfers 10000 --accounts 1000 --peers 1"
+                                + " --nodes 3 --holders 50 --markdown " + table)
                         .split(" "));
 
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
@@ -37,7 +37,8 @@ class BenchIT {
                 .anyMatch(line -> line.startsWith("| b | full sync from 1 peer |"))
                 .anyMatch(line -> line.startsWith("| b | snapshot join from 1 peer, 10,000 transfers |"))
                 .anyMatch(line -> line.startsWith("| c | rebuilt without asking, 3 nodes |"))
-                .anyMatch(line -> line.startsWith("| f | submission by packed binary |"));
+                .anyMatch(line -> line.startsWith("| f | submission by packed binary |"))
+                .anyMatch(line -> line.startsWith("| j | block with expiry against one without |"));
         assumeTrue(Wrk.isInstalled(), Wrk.MISSING);
         assertThat(Files.readAllLines(table))
                 .as(outcome.output())

@@ -20,21 +20,30 @@ import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageException;
+import dev.rensa.node.peer.message.Message;
+import dev.rensa.node.peer.message.MessageCodec;
 import dev.rensa.node.quorum.finality.QuorumAudit;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.StateBucket;
+import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateProof;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -134,6 +143,38 @@ class AssetStorageTest {
 
         assertThat(CafeChain.indexes(disk)).isEqualTo(atFirst);
         restarted.follow(source);
+    }
+
+    @Test
+    void shouldKeepAnAccountWhosePartEndsBeforeALotWithTheSameKeyPrefix() {
+        CheckpointState state =
+                cafe.growTo(8).chain().committedStates().getFirst().state();
+        Lot lot = new Lot(new LotKey(SHOP, POINT.id(), Day.NEVER), 1);
+        AccountState account = new AccountState(PublicKey.of(lot.toBytes(), 0), Amount.ofMon(1), 0);
+        int bucket = lot.stateKey().bucket();
+        InMemoryStorage disk = new InMemoryStorage();
+        StateImport imports = new CafeChain(disk).takeHeaders(cafe).chain().stateImport();
+        imports.begin(state.block(), state.roots());
+
+        imports.storePart(bucket, null, new StateBucket(List.of(account)), false);
+        imports.storePart(bucket, account.stateKey(), new StateBucket(List.of(lot)), true);
+
+        assertThat(StoredEntries.bucket(disk, bucket).entries()).containsExactly(account, lot);
+    }
+
+    @Test
+    void shouldSendEveryKindOfEntryInAChunk() {
+        Set<Class<?>> kinds = new HashSet<>();
+        storage.scan(Column.ACCOUNTS, new byte[0], null, (key, value) -> {
+            StateEntry entry = StoredEntries.decode(key, value);
+            int bucket = entry.stateKey().bucket();
+            Message chunk =
+                    new Message.StateChunk(BlockHash.ZERO, bucket, List.of(StoredEntries.bucket(storage, bucket)));
+
+            assertThat(MessageCodec.decode(MessageCodec.encode(chunk))).isEqualTo(chunk);
+            kinds.add(entry.getClass());
+        });
+        assertThat(kinds).hasSize(7);
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 public final class Redemptions {
 
-    /** Holders choose the shop, so they could make a statement read any number of rows. These take about 0.3 s. */
+    /** Holders choose the shop, so they could make a statement read any number of rows. */
     private static final int MAX_ROWS = 500_000;
 
     /** Shops whose sums are in memory at once, about 12 MB. */
