@@ -25,14 +25,24 @@ final class Selection {
      * The next transaction of a sender. Among equal fees, the sender with the fewest bytes in this block goes first,
      * then the one that has waited longest for its turn.
      */
-    private record Turn(PooledTransaction entry, long feeRate, int bytesTaken, long since) implements Comparable<Turn> {
+    private static final class Turn implements Comparable<Turn> {
 
-        static Turn of(PooledTransaction entry, int bytesTaken) {
-            return new Turn(
-                    entry,
-                    entry.feeRate(),
-                    bytesTaken,
-                    Math.max(entry.sequence(), entry.queue().servedAt()));
+        private PooledTransaction entry;
+        private long feeRate;
+        private long since;
+        private int bytesTaken;
+
+        Turn(PooledTransaction first) {
+            entry = first;
+            feeRate = first.feeRate();
+            since = Math.max(first.sequence(), first.queue().servedAt());
+        }
+
+        /** One object serves all transactions of a sender. It must not be in the heap while it changes. */
+        void passTo(PooledTransaction successor) {
+            bytesTaken += entry.transaction().size();
+            entry = successor;
+            feeRate = successor.feeRate();
         }
 
         @Override
@@ -95,17 +105,16 @@ final class Selection {
         for (SenderQueue queue : senders) {
             PooledTransaction first = queue.pending(queue.account().nextNonce());
             if (first != null) {
-                firsts.add(Turn.of(first, 0));
+                firsts.add(new Turn(first));
             }
         }
         PriorityQueue<Turn> turns = new PriorityQueue<>(firsts);
         while (hasRoom() && !turns.isEmpty()) {
             Turn turn = turns.remove();
-            PooledTransaction successor = take(turn.entry());
+            PooledTransaction successor = take(turn.entry);
             if (successor != null) {
-                turns.add(Turn.of(
-                        successor,
-                        turn.bytesTaken() + turn.entry().transaction().size()));
+                turn.passTo(successor);
+                turns.add(turn);
             }
         }
         return chosen;

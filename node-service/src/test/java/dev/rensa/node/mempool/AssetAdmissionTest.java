@@ -64,7 +64,7 @@ class AssetAdmissionTest {
         pool.pending(pool.free(CAFE, 2, issue(CAFE, 5)));
         pool.mempool.tryOut(pool.free(CAFE, 3));
 
-        pool.pending(signed(pool.body(CAFE, 2).withFee(Amount.ofMon(1))));
+        pool.pending(Offers.from(pool.chain, CAFE).nonce(2).build());
 
         assertThat(refusal(pool.free(CAFE, 3, redeem(15))).reason()).isEqualTo(RejectionReason.INSUFFICIENT_LOT);
     }
