@@ -1,0 +1,79 @@
+package dev.rensa.client;
+
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.view.Page;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Creates and finds wallets. */
+public final class WalletDirectory {
+
+    private final WalletCalls calls;
+
+    WalletDirectory(WalletCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Returns the wallet with this reference, and creates it if there is none. The reference is also the label of a new
+     * wallet. Only the creation needs the role admin.
+     */
+    public RensaWallet getOrCreate(String reference) {
+        return find(reference)
+                .orElseGet(() -> create(NewWallet.labelled(reference).reference(reference)));
+    }
+
+    /**
+     * Creates a wallet. With a reference the call is repeated after a lost answer; the recovery words are then lost, and
+     * only a backup of the service holds the keys. It needs the role admin.
+     */
+    public RensaWallet create(NewWallet wallet) {
+        HttpCall call = HttpCall.of("POST", "wallets").body(wallet.json());
+        return wallet(calls.http.json(wallet.json().has("reference") ? call.repeatable() : call));
+    }
+
+    /**
+     * The wallet with this id.
+     *
+     * @throws RefusalException if there is none
+     */
+    public RensaWallet get(String id) {
+        return wallet(calls.http.json(HttpCall.get("wallets", id)));
+    }
+
+    /** The wallet with this reference. */
+    public Optional<RensaWallet> find(String reference) {
+        return list("reference", reference).items().stream().findFirst();
+    }
+
+    /** The wallets with exactly this label, oldest first. */
+    public Page<RensaWallet> labelled(String label) {
+        return list("label", label);
+    }
+
+    /** The wallets whose label or reference begins with this text. */
+    public Page<RensaWallet> search(String prefix) {
+        return list("q", prefix);
+    }
+
+    /** All wallets, oldest first. */
+    public Page<RensaWallet> list() {
+        return list(JsonObject.EMPTY);
+    }
+
+    private Page<RensaWallet> list(String parameter, String value) {
+        // Without the parameter, the first wallet of the service would pass for the wanted one.
+        return list(JsonObject.EMPTY.with(parameter, Objects.requireNonNull(value, parameter)));
+    }
+
+    private Page<RensaWallet> list(JsonObject query) {
+        return calls.page(HttpCall.get("wallets"), query, "after", "wallets", this::wallet);
+    }
+
+    private RensaWallet wallet(JsonObject json) {
+        return new RensaWallet(calls, json);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.rensa.client.error;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/** The problem codes on which programs commonly branch. {@link RefusalException#code()} has every code. */
+public enum RefusalReason {
+    /** The request has a wrong field or parameter. */
+    MALFORMED_REQUEST,
+    /** An address is mistyped, or belongs to another network. */
+    INVALID_ADDRESS,
+    /** The account has too little of the coin or the asset. */
+    INSUFFICIENT_FUNDS,
+    /** An amount has more decimals than its asset. */
+    TOO_MANY_DECIMALS,
+    /** No asset has this symbol or id. */
+    UNKNOWN_ASSET,
+    /** No wallet has this id. */
+    UNKNOWN_WALLET,
+    /** No payment has this id. */
+    UNKNOWN_TRANSFER,
+    /** Another asset has this symbol. */
+    SYMBOL_TAKEN,
+    /** Only the issuer may do this. */
+    NOT_ISSUER,
+    /** Holders cannot pass this asset on. */
+    NOT_TRANSFERABLE,
+    /** This asset cannot be frozen or reclaimed. */
+    NOT_CONTROLLABLE,
+    /** The asset is for members, and the account is none. */
+    NOT_MEMBER,
+    /** The issuer has frozen an account of this request. */
+    ACCOUNT_FROZEN,
+    /** The last day is in the past. */
+    LAST_DAY_PASSED,
+    /** The outstanding amount would exceed the asset's cap. */
+    CAP_EXCEEDED,
+    /** A day can be certified only after its end. */
+    DAY_NOT_OVER,
+    /** The idempotency key belongs to a different request. */
+    IDEMPOTENCY_KEY_REUSED,
+    /** Lines of a payout are wrong. */
+    INVALID_LINES,
+    /** The amount exceeds the policy's limit for one payment. */
+    TRANSFER_LIMIT,
+    /** The amount exceeds the policy's limit for 24 hours. */
+    DAY_LIMIT,
+    /** The policy does not permit this recipient. */
+    RECIPIENT_NOT_ALLOWED,
+    /** The amount needs an approval, for which this kind of request cannot wait. */
+    APPROVAL_NEEDED,
+    /** The second person refused the payment, or it was withdrawn. */
+    APPROVAL_REFUSED,
+    /** The wallet needs an API key. */
+    CREDENTIALS_REQUIRED,
+    /** The API key or token is not valid. */
+    CREDENTIALS_REFUSED,
+    /** The key's role does not permit this call. */
+    ROLE_MISSING,
+    /** The vault is locked. */
+    LOCKED,
+    /** This network has no faucet. */
+    FAUCET_OFF,
+    /** Any other code, also one that is newer than this library. */
+    OTHER;
+
+    /** The constant of a code such as {@code account-frozen}. */
+    public static RefusalReason of(String code) {
+        String name = code.toUpperCase(Locale.ROOT).replace('-', '_');
+        return Arrays.stream(values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(OTHER);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.rensa.client.event;
+
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.OperationDetails;
+import dev.rensa.client.view.PaymentState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A step of a sent or received payment, or a gap in the stream.
+ *
+ * @param id from a stream, the position at which to resume. From a webhook, the id that is the same in every attempt
+ * @param json all its fields
+ */
+public record RensaEvent(String id, JsonObject json) {
+
+    static final String GAP = "gap";
+
+    /** The subject and the new state, such as {@code received.final} or {@code asset-transfer.failed}; or {@code gap}. */
+    public String type() {
+        return json.text("type");
+    }
+
+    /**
+     * Whether events may be missing before this point, because the wallet's database was restored or does not know the
+     * position. Reload what you keep from the lists. A gap has none of the following fields.
+     */
+    public boolean isGap() {
+        return type().equals(GAP);
+    }
+
+    /** Whether a wallet received this payment, in coins or in assets. */
+    public boolean isReceived() {
+        return type().startsWith("received.") || type().startsWith("asset-received.");
+    }
+
+    /** Its number in the wallet's log. Webhooks can arrive in another order. */
+    public long sequence() {
+        return json.number("sequence");
+    }
+
+    /** The wallet that sent or received the payment. */
+    public String walletId() {
+        return json.text("walletId");
+    }
+
+    /** The id of the sent or received payment. */
+    public String paymentId() {
+        return json.findText("transferId").orElseGet(() -> json.text("id"));
+    }
+
+    /** The state that the payment came to; {@code UNKNOWN} for a gap. */
+    public PaymentState state() {
+        return PaymentState.of(json.findText("state").orElse(""));
+    }
+
+    /** The address that paid; empty for a mining reward. */
+    public Optional<String> sender() {
+        return json.findText("sender");
+    }
+
+    /** The coins; zero if the payment has operations. */
+    public Coins coins() {
+        return Coins.ofMon(json.number("amount"));
+    }
+
+    /** The operations on assets; empty for coins. */
+    public List<OperationDetails> operations() {
+        return json.list("operations", OperationDetails::new);
+    }
+
+    /** The payment's memo. */
+    public String memo() {
+        return json.text("memo");
+    }
+
+    /** The key of the request, for a payment that a wallet sent. */
+    public Optional<String> idempotencyKey() {
+        return json.findText("idempotencyKey");
+    }
+}

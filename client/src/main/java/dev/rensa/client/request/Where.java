@@ -1,0 +1,107 @@
+package dev.rensa.client.request;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.view.PaymentState;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.Objects;
+
+/**
+ * Selects what a list, a balance or a statement covers. All conditions must hold. The wallet refuses a condition that
+ * does not apply to the call, and never ignores it.
+ *
+ * <pre>{@code wallet.sent(Where.any().memo("order 4711"))}</pre>
+ *
+ * @param parameters the query parameters
+ */
+@CheckReturnValue
+public record Where(JsonObject parameters) {
+
+    /** Lists: payments of coins and of all assets. */
+    public static Where any() {
+        return asset("all");
+    }
+
+    /** Coins only. */
+    public static Where coins() {
+        return new Where(JsonObject.EMPTY);
+    }
+
+    /** One asset, by its symbol or id. */
+    public static Where asset(String asset) {
+        return coins().with("asset", asset);
+    }
+
+    /** With exactly this memo. */
+    public Where memo(String memo) {
+        return with("memo", memo);
+    }
+
+    /** Sent with this idempotency key. */
+    public Where idempotencyKey(String key) {
+        return with("idempotencyKey", key);
+    }
+
+    /** In this state. */
+    public Where state(PaymentState state) {
+        return with("state", state.code());
+    }
+
+    /** Sent to this address, or received from it. */
+    public Where counterparty(String address) {
+        return with("counterparty", address);
+    }
+
+    /** Of the account with this index. */
+    public Where account(int index) {
+        return with("account", index);
+    }
+
+    /** From the beginning of the first day to the end of the last. */
+    public Where days(LocalDate first, LocalDate last, ZoneId zone) {
+        return with("from", first.toString()).with("to", last.toString()).zone(zone);
+    }
+
+    /** In this month. */
+    public Where month(YearMonth month, ZoneId zone) {
+        return days(month.atDay(1), month.atEndOfMonth(), zone);
+    }
+
+    /** At or after this time. */
+    public Where from(Instant time) {
+        return with("from", time.toString());
+    }
+
+    /** Before this time. */
+    public Where before(Instant time) {
+        return with("to", time.toString());
+    }
+
+    /** The zone in which days begin and in which a table writes its times. */
+    public Where zone(ZoneId zone) {
+        return with("zone", zone.getId());
+    }
+
+    /** Sent payments without the lines of payouts. */
+    public Where withoutPayouts() {
+        return with("payouts", false);
+    }
+
+    /** How many items a page has at most, up to 1,000. */
+    public Where pageSize(int size) {
+        return with("limit", size);
+    }
+
+    /** Continues a list at the cursor of an earlier page. */
+    public Where cursor(String cursor) {
+        return with("before", cursor);
+    }
+
+    /** Any parameter of the HTTP API. */
+    public Where with(String parameter, Object value) {
+        return new Where(parameters.with(parameter, Objects.requireNonNull(value, parameter)));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rensa.client.view;
+
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.json.JsonObject;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/**
+ * One operation of a payment. Only the fields of its kind are present.
+ *
+ * @param json all its fields
+ */
+public record OperationDetails(JsonObject json) {
+
+    /** Its kind, such as {@code issue}, {@code transfer} or {@code redeem}. */
+    public String kind() {
+        return json.text("kind");
+    }
+
+    /** The id of its asset. */
+    public String assetId() {
+        return json.text("asset");
+    }
+
+    /** The symbol of its asset, or the id where the symbol is not known. */
+    public String symbol() {
+        return json.findText("symbol").orElseGet(this::assetId);
+    }
+
+    /** The amount that it issues, moves or redeems. */
+    public Optional<Quantity> quantity() {
+        return json.findText("quantity").map(quantity -> Quantity.of(quantity, symbol()));
+    }
+
+    /** Who receives the amount, the shop of a redemption, or the new issuer. */
+    public Optional<String> recipient() {
+        return json.findText("recipient");
+    }
+
+    /** Whose amount is reclaimed, or who is admitted, frozen or unfrozen. */
+    public Optional<String> holder() {
+        return json.findText("holder");
+    }
+
+    /** The last day on which the amount can be spent; empty if it never expires, or comes from several lots. */
+    public Optional<LocalDate> lastDay() {
+        return json.findText("lastDay").filter(day -> !day.equals("never")).map(LocalDate::parse);
+    }
+
+    /** Its memo, which may be empty. */
+    public String memo() {
+        return json.findText("memo").orElse("");
+    }
+}

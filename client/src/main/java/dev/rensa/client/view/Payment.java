@@ -1,0 +1,96 @@
+package dev.rensa.client.view;
+
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Something that a wallet sent: coins, or operations on assets. The HTTP API calls it a transfer.
+ *
+ * @param json the wallet's whole answer
+ */
+public record Payment(JsonObject json) {
+
+    /** Its id in the wallet. */
+    public String id() {
+        return json.text("id");
+    }
+
+    /** The wallet that pays. */
+    public String walletId() {
+        return json.text("walletId");
+    }
+
+    /** The address that pays. */
+    public String sender() {
+        return json.text("sender");
+    }
+
+    /** The address that receives the coins. Operations name their own recipients. */
+    public String recipient() {
+        return json.text("recipient");
+    }
+
+    /** The coins that it pays; zero if it has operations. */
+    public Coins coins() {
+        return Coins.ofMon(json.number("amount"));
+    }
+
+    /** Its operations on assets; empty for a payment of coins. */
+    public List<OperationDetails> operations() {
+        return json.list("operations", OperationDetails::new);
+    }
+
+    /** The fee. */
+    public Coins fee() {
+        return Coins.ofMon(json.number("fee"));
+    }
+
+    /** The memo, which may be empty. */
+    public String memo() {
+        return json.text("memo");
+    }
+
+    /** Its state when it was read. */
+    public PaymentState state() {
+        return PaymentState.of(json.text("state"));
+    }
+
+    /** Whether it is paid. */
+    public boolean isFinal() {
+        return state() == PaymentState.FINAL;
+    }
+
+    /** Why it waits or ended, for programs. */
+    public Optional<String> reasonCode() {
+        return json.findText("reasonCode");
+    }
+
+    /** Why it waits or ended, for people. */
+    public Optional<String> reason() {
+        return json.findText("reason");
+    }
+
+    /** The key of its request. */
+    public Optional<String> idempotencyKey() {
+        return json.findText("idempotencyKey");
+    }
+
+    /** The id of its transaction, once it is signed. The recipient sees the payment under this id. */
+    public Optional<String> transactionId() {
+        return json.findText("transactionId");
+    }
+
+    /** The height of its block, once it is in one. */
+    public OptionalLong height() {
+        return json.findNumber("height");
+    }
+
+    /** When the wallet accepted it. */
+    public Instant createdAt() {
+        return json.instant("createdAtMillis");
+    }
+}

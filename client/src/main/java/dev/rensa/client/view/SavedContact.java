@@ -1,0 +1,26 @@
+package dev.rensa.client.view;
+
+import dev.rensa.client.json.JsonObject;
+
+/**
+ * An entry of the address book.
+ *
+ * @param json all its fields
+ */
+public record SavedContact(JsonObject json) {
+
+    /** Its unique name. */
+    public String name() {
+        return json.text("name");
+    }
+
+    /** Its address. */
+    public String address() {
+        return json.text("address");
+    }
+
+    /** Its note, which may be empty. */
+    public String note() {
+        return json.text("note");
+    }
+}

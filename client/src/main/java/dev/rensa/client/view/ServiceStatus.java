@@ -1,0 +1,54 @@
+package dev.rensa.client.view;
+
+import dev.rensa.client.json.JsonObject;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The state of the wallet service and its network.
+ *
+ * @param json the wallet's whole answer
+ */
+public record ServiceStatus(JsonObject json) {
+
+    /** Whether it has its database and a node. */
+    public boolean isReady() {
+        return json.flag("ready");
+    }
+
+    /** The name of the network; empty until a node has answered. */
+    public Optional<String> networkName() {
+        return json.findObject("network").map(network -> network.text("name"));
+    }
+
+    /** The symbol of the network's coin; empty until a node has answered. */
+    public Optional<String> coinSymbol() {
+        return json.findObject("network").map(network -> network.text("coinSymbol"));
+    }
+
+    /** Whether the network has a faucet. */
+    public boolean hasFaucet() {
+        return json.has("faucetAddress");
+    }
+
+    /** Whether the network's rules include assets. */
+    public boolean hasAssets() {
+        return json.findNumber("rules").orElse(1) >= 2;
+    }
+
+    /** The time by which points expire. On a test network it can be ahead of the machine's clock. */
+    public Optional<Instant> ledgerTime() {
+        return json.find("ledgerTimeMillis").map(millis -> json.instant("ledgerTimeMillis"));
+    }
+
+    /** How far the wallet has read the chain. */
+    public OptionalLong followedHeight() {
+        return json.findNumber("followedHeight");
+    }
+
+    /** The number of payments that have not ended. */
+    public long openPayments() {
+        return json.number("openTransfers");
+    }
+}
