@@ -140,6 +140,10 @@ public final class RocksStorage implements ChainStorage {
 
     private List<byte @Nullable []> getAll(ReadOptions options, Column column, List<byte[]> keys)
             throws RocksDBException {
+        if (keys.isEmpty()) {
+            // RocksDB asserts that there is a key.
+            return List.of();
+        }
         ColumnFamilyHandle family = family(column);
         List<ColumnFamilyHandle> sameFamily = new ArrayList<>(keys.size());
         for (int i = 0; i < keys.size(); i++) {
