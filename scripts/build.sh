@@ -121,6 +121,7 @@ build_fuzz() {
     build_maven -Dunchecked -Pfuzz -pl node-service -am process-test-classes || fail "The build failed."
     mkdir -p "$home/fuzz"
     exec "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED \
+        "-Drensa.root=$root" \
         -cp "$root/node-service/target/test-classes:$root/node-service/target/classes:$(cat "$root/node-service/target/fuzz.classpath")" \
         dev.rensa.node.fuzz.FuzzRun "$home/fuzz" "$@"
 }

@@ -21,6 +21,8 @@ class DecodersTest {
     /** The target that runs each class, or the decoders that it calls. */
     private static final Map<String, FuzzTarget> FUZZED = Map.ofEntries(
             entry("AccountCopy", FuzzTarget.BLOCK),
+            entry("AssetBody", FuzzTarget.ASSET),
+            entry("AssetDefinition", FuzzTarget.ASSET),
             entry("BackupFile", FuzzTarget.BACKUP_FILE),
             entry("Beacon", FuzzTarget.BEACON),
             entry("Block", FuzzTarget.BLOCK),
@@ -28,6 +30,7 @@ class DecodersTest {
             entry("BodyRules", FuzzTarget.BLOCK),
             entry("ByteReader", FuzzTarget.MESSAGE),
             entry("ChainFileReader", FuzzTarget.CHAIN_FILE),
+            entry("GenesisDocument", FuzzTarget.GENESIS),
             entry("Handshake", FuzzTarget.HANDSHAKE),
             entry("Hello", FuzzTarget.HELLO),
             entry("HttpBackupSource", FuzzTarget.BACKUP_FILE),

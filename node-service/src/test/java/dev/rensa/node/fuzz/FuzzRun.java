@@ -86,6 +86,7 @@ final class FuzzRun {
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",
                         "-Xmx1g",
+                        "-Drensa.root=" + AssetSamples.ROOT,
                         "-cp",
                         classPath(),
                         "com.code_intelligence.jazzer.Jazzer",

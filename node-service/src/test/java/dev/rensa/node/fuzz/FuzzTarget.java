@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 @SuppressWarnings("ImmutableEnumChecker") // Its functions are method references, which keep nothing.
 enum FuzzTarget {
     TRANSACTION(TransactionFuzz.class, TransactionFuzz::fuzzerTestOneInput, PeerSeeds::transactions),
+    ASSET(AssetFuzz.class, AssetFuzz::fuzzerTestOneInput, AssetFuzz::seeds),
     BATCH(BatchFuzz.class, BatchFuzz::fuzzerTestOneInput, BatchFuzz::seeds),
     HEADER(HeaderFuzz.class, HeaderFuzz::fuzzerTestOneInput, PeerSeeds::headers),
     BLOCK(BlockFuzz.class, BlockFuzz::fuzzerTestOneInput, PeerSeeds::blocks),

@@ -12,10 +12,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Receipts: refused with a message, or valid for the one payment that the validator made final. */
+/** Receipts: refused with a message, or valid for one of the payments that the validator made final. */
 public final class ReceiptFuzz {
     private static final Genesis GENESIS = GenesisDocument.parse(resource("example-genesis.json"));
     private static final String RECEIPT = resource("example-receipt.json").strip();
+    private static final Genesis WITH_ASSETS = AssetSamples.genesis("genesis");
+    private static final String OF_ASSETS = AssetSamples.text("payment");
 
     private ReceiptFuzz() {}
 
@@ -24,17 +26,17 @@ public final class ReceiptFuzz {
             String json = new String(input, StandardCharsets.UTF_8);
             try {
                 Receipt receipt = Receipt.parse(json);
-                receipt.verify(GENESIS);
-                assertThat(receipt.toDocument().toJson()).isEqualTo(RECEIPT);
+                receipt.verify(receipt.definitions().isEmpty() ? GENESIS : WITH_ASSETS);
+                assertThat(receipt.toDocument().toJson()).isIn(RECEIPT, OF_ASSETS);
             } catch (InvalidReceiptException e) {
                 assertThat(e.getMessage()).isNotBlank();
-                assertThat(json).isNotEqualTo(RECEIPT);
+                assertThat(json).isNotIn(RECEIPT, OF_ASSETS);
             }
         });
     }
 
     static List<byte[]> seeds() {
-        return List.of(RECEIPT.getBytes(StandardCharsets.UTF_8));
+        return List.of(RECEIPT.getBytes(StandardCharsets.UTF_8), OF_ASSETS.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String resource(String name) {

@@ -2,6 +2,7 @@ package dev.rensa.node.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.fuzz.AssetSamples;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -104,6 +105,37 @@ class ReceiptCommandTest {
         assertThat(verify(receipt("").getBytes(StandardCharsets.UTF_16))).isZero();
     }
 
+    @Test
+    void shouldShowEveryOperationAndKeepNamesAndMemosOnTheirLines() throws IOException {
+        assertThat(verifySample("payment")).isZero();
+        assertThat(text()).contains("redeem       120 POINT at ex1prwzv", "last day 2026-02-15").doesNotContain("money");
+
+        assertThat(verifySample("all-operations")).isZero();
+        assertThat(text())
+                .contains("GIFT, 2 decimals, days in UTC-03:30, cap 10000 GIFT, transferable, members only, controllable")
+                .contains("issue        1234.5 GIFT to ex1", "reclaim      150 POINT from ex1", "hand-over    GIFT to ex1")
+                .contains("\"ギフト券\\u202e\"", "\"家賃\\u000a  issue        9 GIFT\\u001b[2K<b>\"")
+                .doesNotContain("statement");
+    }
+
+    @Test
+    void shouldShowTheStatementBetweenTwoCertifiedDays() throws IOException {
+        assertThat(verifySample("statement")).isZero();
+
+        assertThat(text()).contains("""
+              statement    POINT from 2026-02-01 to 2026-02-28, days in UTC+09:00
+                opening    500 POINT outstanding
+                issued     200 POINT
+                redeemed   120 POINT
+                expired    380 POINT
+                closing    200 POINT outstanding
+            """, "It does not prove that money backs them.");
+    }
+
+    private int verifySample(String name) throws IOException {
+        return verify(AssetSamples.genesis("genesis"), AssetSamples.text(name).getBytes(StandardCharsets.UTF_8));
+    }
+
     private String receipt(String memo) {
         BlockHash network = genesis.networkHash();
         Transaction payment = TransferBody.of(
@@ -127,9 +159,13 @@ class ReceiptCommandTest {
     }
 
     private int verify(byte[] receipt, String... options) throws IOException {
+        return verify(genesis, receipt, options);
+    }
+
+    private int verify(Genesis network, byte[] receipt, String... options) throws IOException {
         Path file = Files.write(directory.resolve("receipt.json"), receipt);
         Path document = Files.writeString(
-                directory.resolve("genesis.json"), GenesisDocument.of(genesis).toJson());
+                directory.resolve("genesis.json"), GenesisDocument.of(network).toJson());
         List<String> arguments = new ArrayList<>(List.of("receipt", file.toString(), "--genesis", document.toString()));
         arguments.addAll(List.of(options));
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

@@ -1,9 +1,21 @@
 package dev.rensa.node.setup;
 
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.genesis.QuorumRules;
+import java.util.Set;
+import dev.rensa.protocol.transaction.Transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rensa.node.chain.BusyNode;
+import dev.rensa.node.fuzz.AssetSamples;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.Block;
@@ -235,6 +247,42 @@ class SetupCommandsTest {
         }
     }
 
+    @Test
+    void shouldMakeANetworkWithAssetsThatNeedNoCoinsUnlessOldNodesMustJoin() throws IOException {
+        run("genesis", "--name", "new");
+        run("genesis", "--name", "old", "--rules", "1", "--directory", path("old"));
+
+        assertThat(genesis("network").block0().header().version()).isEqualTo(2);
+        assertThat(genesis("network").minimumFee()).isEqualTo(Amount.ZERO);
+        assertThat(read("old/genesis.json")).doesNotContain("rules");
+        assertThat(run("genesis", "--name", "x", "--rules", "3", "--directory", path("x"))).isEqualTo(1);
+    }
+
+    @Test
+    void shouldTakeOverAssetsAndLetAnIssuerWithoutCoinsSend() throws IOException {
+        Genesis source = AssetSamples.genesis("copy-genesis");
+        PrivateKey creator = PrivateKey.of(HexFormat.of().parseHex("05".repeat(32)));
+        source = source.withAllocations(List.of(new Allocation(creator.publicKey(), Amount.ofCoins(1))));
+        AssetDefinition stamp = new AssetDefinition(creator.publicKey(), "STAMP", "Stamps", 0, 0, 0, Set.of());
+        List<Transaction> define = List.of(AssetBody.of(Genesis.networkId(source.networkHash()), creator.publicKey(), 0, List.of(new AssetOperation.Define(stamp, "")))
+                .withFee(Amount.ofCoins(1)).sign(creator, source.networkHash(), new byte[32]));
+        BlockHeader header = new BlockHeader(2, 1, source.networkHash(), Block.transactionsRoot(define), Hash.ZERO,
+                source.timestampMillis() + 1, QuorumRules.TARGET, PublicKey.fromHex("07".repeat(32)), 2);
+        HttpServer node = serve(source, 1, new Block(header, define).toBytes());
+        try {
+            String url = "http://127.0.0.1:" + node.getAddress().getPort();
+            run("genesis", "--name", "copy", "--accounts-of", url);
+            run("genesis", "--name", "x", "--accounts-of", url, "--rules", "1", "--directory", path("x"));
+        } finally {
+            node.stop(0);
+        }
+
+        assertThat(genesis("network").assetEntries())
+                .containsAll(source.assetEntries())
+                .contains(AssetState.of(stamp), new KnownAccount(new KnownAccountKey(creator.publicKey()), true));
+        assertThat(text()).contains("with assets (3 copied)", "which --rules 1 would lose");
+    }
+
     private static long supply(BusyNode busy) {
         Genesis genesis = busy.chain().genesis();
         long subsidies = 0;
@@ -257,13 +305,17 @@ class SetupCommandsTest {
                     .orElseThrow();
             blocks.writeBytes(block.toBytes());
         }
+        return serve(busy.chain().genesis(), height, blocks.toBytes());
+    }
+
+    private static HttpServer serve(Genesis genesis, long height, byte[] blocks) throws IOException {
         Map<String, byte[]> answers = Map.of(
                 "/genesis",
-                GenesisDocument.of(busy.chain().genesis()).toJson().getBytes(StandardCharsets.UTF_8),
+                GenesisDocument.of(genesis).toJson().getBytes(StandardCharsets.UTF_8),
                 "/status",
                 ("{\"height\": " + height + "}").getBytes(StandardCharsets.UTF_8),
                 "/chain/raw",
-                blocks.toBytes());
+                blocks);
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             byte[] answer = answers.get(exchange.getRequestURI().getPath());

@@ -1,9 +1,12 @@
 package dev.rensa.protocol.codec;
 
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.rensa.protocol.AssetVectors;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -44,6 +47,17 @@ class MutatedBytesTest {
     @Test
     void shouldRefuseMutatedTransactionsOrReadThemExactly() {
         int refused = mutate(transaction(0).toBytes(), Transaction::decode, Transaction::toBytes);
+
+        assertThat(refused).as("seed %d", seed).isPositive();
+    }
+
+    @Test
+    void shouldRefuseMutatedOperationsOrReadThemExactly() throws InvalidReceiptException {
+        byte[] bytes = AssetVectors.receipt("all-operations").transaction().toBytes();
+
+        // A transaction keeps its bytes, so only its body shows what was read.
+        int refused = mutate(bytes, Transaction::decode, read -> read instanceof AssetTransaction assets
+                ? assets.body().withSignature(read.signature()).toBytes() : read.toBytes());
 
         assertThat(refused).as("seed %d", seed).isPositive();
     }

@@ -1,0 +1,42 @@
+package dev.rensa.node.fuzz;
+
+import java.util.ArrayList;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.codec.ByteReader;
+import java.util.List;
+import dev.rensa.protocol.receipt.Receipt;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.transaction.Transaction;
+
+/** Transactions of version 2, definitions and state entries. Each decoder gets every input. */
+public final class AssetFuzz {
+    private AssetFuzz() {}
+
+    public static void fuzzerTestOneInput(byte[] input) {
+        FuzzCheck.roundTrip(input, Transaction::decode, AssetFuzz::encodeAgain);
+        FuzzCheck.roundTrip(input, AssetDefinition::decode, AssetDefinition::toBytes);
+        FuzzCheck.roundTrip(input, bytes -> ByteReader.decodeAll(bytes, StateEntry::readPossiblyEmpty), StateEntry::toBytes);
+    }
+
+    /** A transaction keeps its bytes, so only its body shows what was read. */
+    private static byte[] encodeAgain(Transaction transaction) {
+        return transaction instanceof AssetTransaction assets
+                ? assets.body().withSignature(assets.signature()).toBytes()
+                : transaction.toBytes();
+    }
+
+    static List<byte[]> seeds() {
+        List<byte[]> seeds = new ArrayList<>();
+        for (String name : List.of("payment", "statement", "all-operations")) {
+            Receipt receipt = AssetSamples.receipt(name);
+            seeds.add(receipt.transaction().toBytes());
+            receipt.definitions().forEach(definition -> seeds.add(definition.toBytes()));
+        }
+        for (StateEntry entry : AssetSamples.genesis("copy-genesis").entries()) {
+            seeds.add(entry.toBytes());
+            seeds.add(entry.stateKey().absent().toBytes());
+        }
+        return seeds;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.rensa.protocol;
+
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.receipt.Receipt;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The frozen receipts and genesis documents of assets. The README of the vectors describes them. */
+public final class AssetVectors {
+    private AssetVectors() {}
+
+    public static String text(String name) {
+        try {
+            return Files.readString(Path.of("src/test/resources/vectors/assets", name + ".json")).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static Genesis genesis(String name) {
+        return GenesisDocument.parse(text(name));
+    }
+
+    /** The example network with another start. */
+    public static Genesis genesisAt(long timeMillis) {
+        return GenesisDocument.parse(text("genesis").replace("1767225600000", Long.toString(timeMillis)));
+    }
+
+    public static Receipt receipt(String name) throws InvalidReceiptException {
+        return Receipt.parse(text(name));
+    }
+}

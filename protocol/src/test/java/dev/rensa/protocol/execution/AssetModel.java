@@ -1,0 +1,232 @@
+package dev.rensa.protocol.execution;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.time.ZoneOffset;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+
+/**
+ * The rules of docs/protocol-assets.md, written again with maps and big integers. It uses no class of the protocol.
+ * Unlike the real state, it searches for expired lots whenever time passes, and adds up a journal for its totals.
+ */
+final class AssetModel {
+    static final long NEVER = Long.MAX_VALUE;
+    static final long COIN = 100_000_000;
+    static final String OK = "ok";
+
+    record Asset(int creator, String symbol, int offsetMinutes, long cap, boolean transferable, boolean membersOnly,
+            boolean controllable) {}
+
+    /** An operation uses the fields of its kind. */
+    record Step(String kind, Asset asset, int holder, int recipient, long day, long amount, List<BigInteger> totals) {}
+
+    record Order(int rules, int sender, long nonce, long fee, List<Step> steps) {}
+
+    record Pocket(int holder, Asset asset, long lastDay) {}
+
+    private record Mark(String what, int account, Asset asset) {}
+
+    private record Line(Asset asset, long day, String what, BigInteger amount) {}
+
+    final Map<Integer, Long> coins = new HashMap<>();
+    final Map<Integer, Long> nonces = new HashMap<>();
+    final Map<Asset, Integer> issuers = new LinkedHashMap<>();
+    final Map<Pocket, BigInteger> live = new LinkedHashMap<>();
+    final Map<Pocket, BigInteger> expired = new LinkedHashMap<>();
+    private final Set<Integer> known = new HashSet<>();
+    private final Set<Mark> marks = new HashSet<>();
+    private final List<Line> journal = new ArrayList<>();
+    private long nowMillis;
+
+    AssetModel copy() {
+        AssetModel copy = new AssetModel();
+        copy.coins.putAll(coins);
+        copy.nonces.putAll(nonces);
+        copy.issuers.putAll(issuers);
+        copy.live.putAll(live);
+        copy.expired.putAll(expired);
+        copy.known.addAll(known);
+        copy.marks.addAll(marks);
+        copy.journal.addAll(journal);
+        copy.nowMillis = nowMillis;
+        return copy;
+    }
+
+    void fund(int account, long mon) {
+        coins.put(account, mon);
+        known.add(account);
+    }
+
+    long today(Asset asset) {
+        return Instant.ofEpochMilli(nowMillis)
+                .atOffset(ZoneOffset.ofTotalSeconds(asset.offsetMinutes() * 60))
+                .toLocalDate()
+                .toEpochDay();
+    }
+
+    void moveTo(long timeMillis) {
+        nowMillis = timeMillis;
+        for (Pocket pocket : List.copyOf(live.keySet())) {
+            if (pocket.lastDay() < today(pocket.asset())) {
+                BigInteger rest = live.remove(pocket);
+                expired.put(pocket, rest);
+                journal.add(new Line(pocket.asset(), pocket.lastDay(), "expired", rest));
+            }
+        }
+    }
+
+    /** Issued, redeemed, expired and outstanding, as far as they have happened up to the end of a day. */
+    List<BigInteger> totals(Asset asset, long day) {
+        BigInteger issued = sum(asset, day, "issued");
+        BigInteger redeemed = sum(asset, day, "redeemed");
+        BigInteger lapsed = sum(asset, day, "expired");
+        return List.of(issued, redeemed, lapsed, issued.subtract(redeemed).subtract(lapsed));
+    }
+
+    private BigInteger sum(Asset asset, long day, String what) {
+        return journal.stream()
+                .filter(line -> line.day() <= day && line.what().equals(what) && line.asset().equals(asset))
+                .map(Line::amount)
+                .reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    BigInteger outstanding(Asset asset) {
+        return live.entrySet().stream()
+                .filter(lot -> lot.getKey().asset().equals(asset))
+                .map(Map.Entry::getValue)
+                .reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    /** Returns {@link #OK}, or a reason with the position of its operation. After a reason, discard this model. */
+    String play(Order order) {
+        int sender = order.sender();
+        long next = nonces.getOrDefault(sender, 0L);
+        String reason = first(
+                unless(order.rules() >= 2, "unknown-version"),
+                unless(known.contains(sender), "unknown-sender"),
+                unless(order.nonce() >= next, "nonce-too-low"),
+                unless(order.nonce() <= next, "nonce-gap"),
+                unless(order.fee() <= coins.getOrDefault(sender, 0L), "insufficient-funds"));
+        nonces.put(sender, next + 1);
+        coins.merge(sender, -order.fee(), Long::sum);
+        long definitions = 0;
+        for (int i = 0; reason.equals(OK) && i < order.steps().size(); i++) {
+            Step step = order.steps().get(i);
+            definitions += step.kind().equals("define") ? 1 : 0;
+            String own = order.fee() < definitions * COIN ? "fee-below-minimum" : check(step, sender);
+            if (own.equals(OK)) {
+                change(step, sender);
+            } else {
+                reason = own + " " + i;
+            }
+        }
+        return reason;
+    }
+
+    private String check(Step step, int sender) {
+        Asset asset = step.asset();
+        if (step.kind().equals("define")) {
+            boolean isTaken = Set.of("MON", "RNS").contains(asset.symbol())
+                    || issuers.keySet().stream().anyMatch(other -> other.symbol().equals(asset.symbol()));
+            return first(unless(asset.creator() == sender, "not-issuer"), unless(!isTaken, "symbol-taken"));
+        }
+        if (!issuers.containsKey(asset)) {
+            return "unknown-asset";
+        }
+        String issuer = unless(issuers.get(asset) == sender, "not-issuer");
+        String control = unless(asset.controllable(), "not-controllable");
+        String over = unless(step.day() < today(asset), "day-not-over");
+        String alive = unless(step.day() >= today(asset), "last-day-passed");
+        return switch (step.kind()) {
+            case "issue" -> first(issuer, room(step), alive, receives(step));
+            case "transfer" -> first(unless(asset.transferable(), "not-transferable"), unfrozen(sender, asset), alive,
+                    covers(sender, step), receives(step));
+            case "redeem" -> first(unfrozen(sender, asset), unfrozen(step.recipient(), asset), alive, covers(sender, step));
+            case "reclaim" -> first(issuer, control, alive, covers(step.holder(), step), receives(step));
+            case "admit", "hand-over" -> issuer;
+            case "freeze", "unfreeze" -> first(issuer, control);
+            case "clear" -> over;
+            default -> first(over, unless(step.totals().equals(totals(asset, step.day())), "wrong-totals"));
+        };
+    }
+
+    private String room(Step step) {
+        Asset asset = step.asset();
+        BigInteger amount = BigInteger.valueOf(step.amount());
+        return first(
+                unless(step.day() == NEVER || step.day() <= today(asset) + 7_305, "last-day-too-far"),
+                unless(sum(asset, NEVER, "issued").add(amount).bitLength() <= 63, "total-overflow"),
+                unless(asset.cap() == 0 || outstanding(asset).add(amount).compareTo(BigInteger.valueOf(asset.cap())) <= 0,
+                        "cap-exceeded"));
+    }
+
+    private String covers(int holder, Step step) {
+        BigInteger has = live.getOrDefault(new Pocket(holder, step.asset(), step.day()), BigInteger.ZERO);
+        return unless(has.compareTo(BigInteger.valueOf(step.amount())) >= 0, "insufficient-lot");
+    }
+
+    private String receives(Step step) {
+        return first(
+                unfrozen(step.recipient(), step.asset()),
+                unless(!step.asset().membersOnly() || is("member", step.recipient(), step.asset()), "not-member"));
+    }
+
+    private String unfrozen(int account, Asset asset) {
+        return unless(!is("frozen", account, asset), "account-frozen");
+    }
+
+    boolean is(String what, int account, Asset asset) {
+        return marks.contains(new Mark(what, account, asset));
+    }
+
+    private void change(Step step, int sender) {
+        Asset asset = step.asset();
+        BigInteger amount = BigInteger.valueOf(step.amount());
+        switch (step.kind()) {
+            case "define" -> issuers.put(asset, sender);
+            case "issue" -> {
+                add(step.recipient(), step, amount);
+                journal.add(new Line(asset, today(asset), "issued", amount));
+            }
+            case "transfer", "reclaim" -> {
+                add(step.kind().equals("transfer") ? sender : step.holder(), step, amount.negate());
+                add(step.recipient(), step, amount);
+            }
+            case "redeem" -> {
+                add(sender, step, amount.negate());
+                journal.add(new Line(asset, today(asset), "redeemed", amount));
+            }
+            case "admit" -> marks.add(new Mark("member", step.holder(), asset));
+            case "freeze" -> marks.add(new Mark("frozen", step.holder(), asset));
+            case "unfreeze" -> marks.remove(new Mark("frozen", step.holder(), asset));
+            case "hand-over" -> {
+                issuers.put(asset, step.recipient());
+                known.add(step.recipient());
+            }
+            case "clear" -> expired.remove(new Pocket(step.holder(), asset, step.day()));
+            default -> {}
+        }
+    }
+
+    private void add(int holder, Step step, BigInteger amount) {
+        Pocket pocket = new Pocket(holder, step.asset(), step.day());
+        live.merge(pocket, amount, BigInteger::add);
+        live.remove(pocket, BigInteger.ZERO);
+        known.add(holder);
+    }
+
+    private static String unless(boolean holds, String reason) {
+        return holds ? OK : reason;
+    }
+
+    private static String first(String... reasons) {
+        return Stream.of(reasons).filter(reason -> !reason.equals(OK)).findFirst().orElse(OK);
+    }
+}

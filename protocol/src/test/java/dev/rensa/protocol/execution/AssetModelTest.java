@@ -1,0 +1,216 @@
+package dev.rensa.protocol.execution;
+
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.money.Amount;
+import java.util.ArrayList;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.genesis.Genesis;
+import java.util.HashMap;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import java.util.List;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
+import java.util.Map;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.verdict.Rejection;
+import java.util.Set;
+import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.state.Standing;
+import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.state.StateReader;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import dev.rensa.protocol.transaction.AssetOperation.Certify;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.HandOver;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
+import dev.rensa.protocol.AssetVectors;
+import dev.rensa.protocol.execution.AssetModel.Asset;
+import dev.rensa.protocol.execution.AssetModel.Order;
+import dev.rensa.protocol.execution.AssetModel.Step;
+import java.math.BigInteger;
+import java.util.EnumSet;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** The state transition and an independent model play the same random transactions. {@code -Dseed=N} repeats a run. */
+class AssetModelTest {
+    private static final int LEDGERS = Integer.getInteger("ledgers", 20);
+    private static final int TRANSACTIONS = 300;
+    private static final List<PublicKey> KEYS = IntStream.rangeClosed(1, RandomOrders.ACCOUNTS)
+            .mapToObj(number -> PublicKey.fromHex(("0" + number).repeat(32)))
+            .toList();
+
+    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final RandomOrders orders = new RandomOrders(new Random(seed));
+    private final Set<String> reached = new TreeSet<>();
+    private final Map<StateKey, StateEntry> stored = new HashMap<>();
+    private final StateReader state = key -> stored.getOrDefault(key, key.absent());
+    private AssetModel model = new AssetModel();
+    private long nowMillis;
+
+    @Test
+    void shouldGiveTheAnswersAndTotalsOfTheModel() {
+        System.out.println("AssetModelTest -Dseed=" + seed);
+
+        for (int ledger = 0; ledger < LEDGERS; ledger++) {
+            begin();
+            for (int i = 0; i < TRANSACTIONS; i++) {
+                nowMillis = orders.timeAfter(nowMillis);
+                model.moveTo(nowMillis);
+                Order order = orders.next(model);
+                play(order);
+                order.steps().stream().map(Step::asset).distinct().filter(model.issuers::containsKey).forEach(this::compareTotals);
+            }
+            compareState();
+            copyIntoGenesis();
+        }
+
+        assertThat(reached).as("seed %d", seed).containsAll(RandomOrders.KINDS).contains(
+                "unknown-version", "unknown-sender", "nonce-too-low", "nonce-gap", "insufficient-funds",
+                "fee-below-minimum", "symbol-taken", "unknown-asset", "not-issuer", "not-transferable",
+                "not-controllable", "not-member", "account-frozen", "last-day-passed", "last-day-too-far",
+                "insufficient-lot", "cap-exceeded", "total-overflow", "day-not-over", "wrong-totals");
+    }
+
+    private void begin() {
+        model = new AssetModel();
+        stored.clear();
+        nowMillis = 1_767_225_600_000L;
+        for (int account = 0; account < 2; account++) {
+            model.fund(account, 20 * AssetModel.COIN);
+            stored.put(new AccountKey(KEYS.get(account)), new AccountState(KEYS.get(account), Amount.ofCoins(20), 0));
+        }
+    }
+
+    private void play(Order order) {
+        AssetModel after = model.copy();
+        String expected = after.play(order);
+        StateOverlay overlay = new StateOverlay(state);
+
+        ExecutionResult result = StateTransition.apply(transaction(order), new BlockContext(order.rules(), nowMillis, "Rns"), overlay);
+
+        if (result instanceof ExecutionResult.Rejected(Rejection why)) {
+            assertThat(why.reason().code() + (why.operation() == null ? "" : " " + why.operation()))
+                    .as("seed %d: %s", seed, order).isEqualTo(expected);
+            assertThat(overlay.changed()).as("seed %d: %s", seed, order).isEmpty();
+            reached.add(why.reason().code());
+        } else {
+            assertThat(AssetModel.OK).as("seed %d: %s", seed, order).isEqualTo(expected);
+            overlay.changed().forEach(entry -> stored.compute(entry.stateKey(), (_, _) -> entry.isEmpty() ? null : entry));
+            order.steps().forEach(step -> reached.add(step.kind()));
+            model = after;
+        }
+    }
+
+    /** Issued = redeemed + expired + outstanding, and outstanding is the sum of all lots that have not expired. */
+    private void compareTotals(Asset asset) {
+        AssetState real = state.asset(definition(asset).id()).orElseThrow();
+        AssetTotals totals = AssetCalendar.at(nowMillis, real, state);
+        long inLots = stored.values().stream()
+                .mapToLong(entry -> entry instanceof Lot lot && lot.stateKey().asset().equals(real.id())
+                        && lot.stateKey().lastDay().number() >= model.today(asset) ? lot.amount() : 0)
+                .sum();
+
+        assertThat(numbers(totals)).as("seed %d", seed).isEqualTo(model.totals(asset, AssetModel.NEVER));
+        assertThat(totals.outstanding()).as("seed %d", seed).isEqualTo(inLots).isEqualTo(model.outstanding(asset).longValueExact());
+    }
+
+    private void compareState() {
+        List<StateEntry> expected = new ArrayList<>();
+        Stream.of(model.live, model.expired).forEach(lots -> lots.forEach((pocket, amount) -> expected.add(new Lot(
+                new LotKey(KEYS.get(pocket.holder()), definition(pocket.asset()).id(), day(pocket.lastDay())), amount.longValueExact()))));
+        for (int account = 0; account < KEYS.size(); account++) {
+            PublicKey key = KEYS.get(account);
+            expected.add(new AccountState(key, Amount.ofMon(model.coins.getOrDefault(account, 0L)), model.nonces.getOrDefault(account, 0L)));
+            for (Asset asset : model.issuers.keySet()) {
+                expected.add(new Standing(new StandingKey(key, definition(asset).id()), model.is("member", account, asset), model.is("frozen", account, asset)));
+            }
+        }
+        expected.removeIf(StateEntry::isEmpty);
+
+        assertThat(stored.values()).as("seed %d", seed)
+                .filteredOn(entry -> entry instanceof Lot || entry instanceof Standing || entry instanceof AccountState)
+                .containsExactlyInAnyOrderElementsOf(expected);
+        model.issuers.keySet().forEach(this::compareTotals);
+    }
+
+    /** A genesis must accept every state that operations can reach. */
+    private void copyIntoGenesis() {
+        model.issuers.values().forEach(issuer -> {
+            KnownAccountKey key = new KnownAccountKey(KEYS.get(issuer));
+            stored.put(key, new KnownAccount(key, true));
+        });
+        List<HashedEntry> entries = stored.values().stream().filter(HashedEntry.class::isInstance).map(HashedEntry.class::cast).toList();
+
+        Genesis copy = AssetVectors.genesisAt(nowMillis).withState(List.of(), entries);
+
+        assertThat(copy.entries()).hasSameSizeAs(entries);
+    }
+
+    private static AssetTransaction transaction(Order order) {
+        return AssetBody.of(1, KEYS.get(order.sender()), order.nonce(), order.steps().stream().map(AssetModelTest::operation).toList())
+                .withFee(Amount.ofMon(order.fee()))
+                .withSignature(Signature.of(new byte[Signature.LENGTH], 0));
+    }
+
+    private static AssetOperation operation(Step step) {
+        AssetId id = definition(step.asset()).id();
+        PublicKey holder = KEYS.get(step.holder());
+        PublicKey recipient = KEYS.get(step.recipient());
+        Day day = day(step.day());
+        long[] totals = step.totals().stream().mapToLong(BigInteger::longValueExact).toArray();
+        OperationKind kind = OperationKind.ofCode(step.kind()).orElseThrow();
+        return switch (kind) {
+            case DEFINE -> new Define(definition(step.asset()), "");
+            case ISSUE -> new Issue(id, recipient, day, step.amount(), "");
+            case TRANSFER -> new Send(id, recipient, day, step.amount(), "");
+            case REDEEM -> new Redeem(id, recipient, day, step.amount(), "");
+            case ADMIT, FREEZE, UNFREEZE -> new SetStanding(kind, id, holder, "");
+            case RECLAIM -> new Reclaim(id, holder, recipient, day, step.amount(), "");
+            case HAND_OVER -> new HandOver(id, recipient, "");
+            case CLEAR -> new Clear(id, holder, day, "");
+            case CERTIFY -> new Certify(id, day, new AssetTotals(totals[0], totals[1], totals[2], totals[3]), "");
+        };
+    }
+
+    private static AssetDefinition definition(Asset asset) {
+        Set<AssetFlag> flags = EnumSet.allOf(AssetFlag.class);
+        flags.removeIf(flag -> !switch (flag) {
+            case TRANSFERABLE -> asset.transferable();
+            case MEMBERS_ONLY -> asset.membersOnly();
+            case CONTROLLABLE -> asset.controllable();
+        });
+        return new AssetDefinition(KEYS.get(asset.creator()), asset.symbol(), "name", 0, asset.offsetMinutes(), asset.cap(), flags);
+    }
+
+    private static Day day(long number) {
+        return number == AssetModel.NEVER ? Day.NEVER : new Day(Math.toIntExact(number));
+    }
+
+    private static List<BigInteger> numbers(AssetTotals totals) {
+        return LongStream.of(totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding()).mapToObj(BigInteger::valueOf).toList();
+    }
+}
