@@ -34,26 +34,26 @@ import org.junit.jupiter.api.Test;
 /** Reads the worked examples out of docs/protocol.md and checks them against the code, to the byte. */
 class ProtocolDocumentTest {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "protocol.md");
+    private static final DocumentExamples DOCUMENT = new DocumentExamples("protocol.md");
     private static final Genesis GENESIS = DevelopmentGenesis.get();
 
     @Test
     void shouldShowAReceiptThatTheCodeFindsValid() throws IOException, InvalidReceiptException {
-        Genesis genesis = GenesisDocument.parse(block("genesis-document"));
+        Genesis genesis = GenesisDocument.parse(DOCUMENT.block("genesis-document"));
 
-        Receipt receipt = Receipt.parse(block("receipt"));
+        Receipt receipt = Receipt.parse(DOCUMENT.block("receipt"));
 
         assertThat(receipt.verify(genesis).height()).isEqualTo(1);
         assertThat(receipt.transaction().sender())
-                .isEqualTo(Transaction.decode(join(example("transaction"))).sender());
+                .isEqualTo(Transaction.decode(DOCUMENT.bytes("transaction")).sender());
     }
 
     @Test
     void shouldShowATransactionThatTheCodeReadsTheSameWay() throws IOException {
-        Map<String, String> fields = example("transaction");
-        Map<String, String> facts = example("transaction-facts");
+        Map<String, String> fields = DOCUMENT.fields("transaction");
+        Map<String, String> facts = DOCUMENT.fields("transaction-facts");
 
-        Transaction transaction = Transaction.decode(join(fields));
+        CoinTransaction transaction = (CoinTransaction) Transaction.decode(DOCUMENT.bytes("transaction"));
 
         assertThat(transaction.id().toHex()).isEqualTo(facts.get("id"));
         assertThat(transaction.sender().toHex()).isEqualTo(fields.get("sender"));
@@ -72,7 +72,7 @@ class ProtocolDocumentTest {
     void shouldShowATransactionThatTheCodeSignsTheSameWay() throws IOException {
         byte[] secret = new byte[32];
         Arrays.fill(secret, (byte) 1);
-        Transaction shown = Transaction.decode(join(example("transaction")));
+        Transaction shown = Transaction.decode(DOCUMENT.bytes("transaction"));
 
         Transaction signed =
                 ((CoinTransaction) shown).body().sign(PrivateKey.of(secret), GENESIS.networkHash(), new byte[32]);
@@ -82,10 +82,10 @@ class ProtocolDocumentTest {
 
     @Test
     void shouldShowAHeaderThatTheCodeReadsTheSameWay() throws IOException {
-        Map<String, String> facts = example("header-facts");
-        Transaction transaction = Transaction.decode(join(example("transaction")));
+        Map<String, String> facts = DOCUMENT.fields("header-facts");
+        Transaction transaction = Transaction.decode(DOCUMENT.bytes("transaction"));
 
-        BlockHeader header = BlockHeader.decode(join(example("header")));
+        BlockHeader header = BlockHeader.decode(DOCUMENT.bytes("header"));
 
         assertThat(header.hash().toHex()).isEqualTo(facts.get("hash"));
         assertThat(header.parent()).isEqualTo(GENESIS.networkHash());
@@ -98,7 +98,7 @@ class ProtocolDocumentTest {
 
     @Test
     void shouldNameTheDevelopmentNetwork() throws IOException {
-        Map<String, String> facts = example("genesis-facts");
+        Map<String, String> facts = DOCUMENT.fields("genesis-facts");
 
         assertThat(HexFormat.of().formatHex(GENESIS.toBytes())).isEqualTo(facts.get("bytes"));
         assertThat(GENESIS.hash().toHex()).isEqualTo(facts.get("hash"));
@@ -109,7 +109,7 @@ class ProtocolDocumentTest {
 
     @Test
     void shouldNameEveryFieldOfAProof() throws IOException {
-        String section = Files.readString(DOCUMENT)
+        String section = DOCUMENT.text()
                 .split("### Proofs of transactions", -1)[1]
                 .split("\n#", -1)[0];
         Set<String> named = Pattern.compile("(?m)^\\| ([a-z][A-Za-z, ]+) \\| ")
@@ -123,26 +123,5 @@ class ProtocolDocumentTest {
                 .containsExactlyInAnyOrderElementsOf(Stream.of(TransactionProofView.class.getRecordComponents())
                         .map(RecordComponent::getName)
                         .toList());
-    }
-
-    private static byte[] join(Map<String, String> fields) {
-        return HexFormat.of().parseHex(String.join("", fields.values()));
-    }
-
-    /** The lines {@code name value} of the code block with that name. */
-    private static String block(String name) throws IOException {
-        Matcher block =
-                Pattern.compile("```" + name + "\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(DOCUMENT));
-        assertThat(block.find()).as("%s has a block ```%s", DOCUMENT, name).isTrue();
-        return block.group(1);
-    }
-
-    private static Map<String, String> example(String name) throws IOException {
-        Map<String, String> lines = new LinkedHashMap<>();
-        block(name).lines().forEach(line -> {
-            int gap = line.indexOf(' ');
-            lines.put(line.substring(0, gap), line.substring(gap).strip());
-        });
-        return lines;
     }
 }
