@@ -2,12 +2,13 @@
 """Verifies offline that a Rensa transaction is final: python3 verify_receipt.py RECEIPT GENESIS
 
 Only the genesis document has to be trusted. The exit status is 0 for a valid receipt and 1 otherwise. The sections (§)
-and rules (R-…) are those of protocol.md.
+and rules (R-…) are those of protocol.md and protocol-assets.md.
 """
 
 import json
 import struct
 import sys
+from datetime import date, timedelta
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, Dict, List, NamedTuple, Tuple
@@ -17,12 +18,22 @@ DAY_MILLIS = 86_400_000
 NO_KEY = bytes(32)
 FINALIZE = 3
 TRANSACTION = struct.Struct(">B4s32sQ32sQQQH")  # without memo and signature
+ASSET_TRANSACTION = struct.Struct(">B4s32sQQQH")  # without operations and signature
 HEADER = struct.Struct(">IQ32s32s32sQI32sQ")
 CERTIFICATE = struct.Struct(">32sQB32sQ")  # without signatures
 GENESIS = ("name addressPrefix coinSymbol timestampMillis easiestTargetBits initialTargetBits retargeting "
            "spacingMillis halfLifeMillis subsidy halvingInterval checkpointInterval maxBlockBytes "
            "minimumFee allocations")
 RECEIPT = "receipt networkHash transaction path headers certificate changes"
+NEVER = 2**31 - 1
+LOT = [("last day", 4), ("amount", 8)]
+TOTALS = ["issued", "redeemed", "expired", "outstanding"]
+OPERATIONS = {  # the fields between the asset and the memo, with their sizes
+    1: ("define", []), 2: ("issue", [("to", 32)] + LOT), 3: ("transfer", [("to", 32)] + LOT),
+    4: ("redeem", [("at", 32)] + LOT), 5: ("admit", [("account", 32)]), 6: ("freeze", [("account", 32)]),
+    7: ("unfreeze", [("account", 32)]), 8: ("reclaim", [("from", 32), ("to", 32)] + LOT),
+    9: ("hand-over", [("to", 32)]), 10: ("clear", [("account", 32), ("last day", 4)]),
+    11: ("certify", [("day", 4)] + [(name, 8) for name in TOTALS])}
 ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"  # of bech32m
 
 
@@ -163,11 +174,15 @@ def encode_list(items: List[bytes]) -> bytes:
 def network_of(document: Any) -> Network:
     """Checks a genesis document (§7) and computes the hash of block 0."""
     quorum = isinstance(document, dict) and "quorum" in document
+    entries = document.pop("assetEntries", []) if quorum else []
+    rules = document["quorum"].pop("rules", 1) if quorum and isinstance(document["quorum"], dict) else 1
+    encoded_rules = number(rules, "rules", 1, 2, 4)
+    check(isinstance(entries, list) and (rules > 1 or not entries), "assetEntries is no list, or needs rules 2")
     (name, prefix, symbol, timestamp, easiest, initial, retargeting, spacing, half_life, subsidy, halving, checkpoint,
      block_bytes, fee, allocations, *rest) = values(document, GENESIS + " quorum" * quorum)
     check(retargeting in ("none", "asert"), "retargeting is neither none nor asert")
     encoded = [
-        bytes([2 if quorum else 1]),
+        bytes([3 if rules > 1 else 2 if quorum else 1]),
         text16(name, "name", 64), text16(prefix, "addressPrefix", 16), text16(symbol, "coinSymbol", 12),
         number(timestamp, "timestampMillis"),
         unhex(easiest, "easiestTargetBits", 4), unhex(initial, "initialTargetBits", 4), bytes([retargeting == "asert"]),
@@ -193,8 +208,10 @@ def network_of(document: Any) -> Network:
         validators = sorted({unhex(key, "a validator", 32) for key in keys})
         check(len(validators) == len(keys), "a validator is named twice")
         encoded += [encode_list(validators), number(heartbeat, "heartbeatMillis", spacing, DAY_MILLIS)]
+    if rules > 1:
+        encoded += [encoded_rules, encode_list(sorted(unhex(entry, "an entry") for entry in entries))]
 
-    block0 = HEADER.pack(1, 0, hash_of(*encoded), hash_of(), NO_KEY, timestamp, int(initial, 16), NO_KEY, 0)
+    block0 = HEADER.pack(rules, 0, hash_of(*encoded), hash_of(), NO_KEY, timestamp, int(initial, 16), NO_KEY, 0)
     return Network(hash_of(hash_of(block0)), prefix, checkpoint, validators)
 
 
@@ -205,26 +222,121 @@ class Header(NamedTuple):
     transactions_root: bytes
     state_root: bytes
     ends_epoch: bool
+    rules: int
 
 
 def decode_header(value: Any) -> Header:
     data = unhex(value, "a header", HEADER.size)
     version, height, parent, transactions_root, state_root, timestamp, _, _, nonce = HEADER.unpack(data)
-    check(version == 1 and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
-    return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, nonce % 2 == 1)
+    check(version in (1, 2) and max(height, timestamp, nonce) <= MAX, "a header has an invalid number")
+    return Header(hash_of(hash_of(data)), height, parent, transactions_root, state_root, nonce % 2 == 1, version)
 
 
-def decode_transaction(data: bytes, network: Network) -> Tuple[bytes, bytes, int]:
-    """Sender, recipient and amount of a transaction that is signed for this network."""
+def check_signature(data: bytes, network: Network) -> None:
+    """Both versions of a transaction begin with the network's id and the sender."""
+    check(data[1:5] == network.hash[:4], "the transaction is for another network")
+    message = tagged("rensa/transaction", network.hash, data[:-64])
+    check(is_signed(data[5:37], message, data[-64:]), "the transaction's signature is invalid")
+
+
+def describe_payment(data: bytes, network: Network) -> str:
     check(len(data) >= TRANSACTION.size, "the transaction is too short")
-    version, network_id, sender, nonce, recipient, amount, fee, until, length = TRANSACTION.unpack_from(data)
-    check(version == 1 and max(nonce, amount, fee, until) <= MAX, "the transaction has an invalid number")
+    _, _, sender, nonce, recipient, amount, fee, until, length = TRANSACTION.unpack_from(data)
+    check(max(nonce, amount, fee, until) <= MAX, "the transaction has an invalid number")
     check(length <= 256 and len(data) == TRANSACTION.size + length + 64, "the transaction has a wrong length")
     data[TRANSACTION.size:-64].decode()  # R-T7: fails unless the memo is UTF-8
-    check(network_id == network.hash[:4], "the transaction is for another network")
-    message = tagged("rensa/transaction", network.hash, data[:-64])
-    check(is_signed(sender, message, data[-64:]), "the transaction's signature is invalid")
-    return sender, recipient, amount
+    return f"{amount} mon from {address_of(network.prefix, sender)} to {address_of(network.prefix, recipient)}"
+
+
+class Reader:
+    def __init__(self, data: bytes) -> None:
+        self.rest = data
+
+    def take(self, size: int) -> bytes:
+        check(size <= len(self.rest), "the bytes end too early")
+        taken, self.rest = self.rest[:size], self.rest[size:]
+        return taken
+
+    def number(self, size: int) -> int:
+        return int.from_bytes(self.take(size), "big")
+
+    def text(self) -> str:
+        return self.take(self.number(2)).decode()
+
+
+class Asset(NamedTuple):
+    id: bytes
+    symbol: str
+    decimals: int
+
+    def show(self, units: int) -> str:
+        whole, rest = divmod(units, 10**self.decimals)
+        return f"{whole}.{rest:0{self.decimals}}".rstrip("0").rstrip(".") + " " + self.symbol
+
+
+def read_definition(reader: Reader) -> Asset:
+    start = reader.rest
+    _, symbol, _, decimals, _ = reader.take(32), reader.text(), reader.text(), reader.number(1), reader.take(2 + 8 + 1)
+    return Asset(tagged("rensa/asset", start[:len(start) - len(reader.rest)]), symbol, decimals)
+
+
+class Operation(NamedTuple):
+    kind: str
+    asset: bytes
+    fields: Dict[str, Any]  # keys as bytes, days and amounts as numbers
+    memo: str
+
+
+def decode_operations(data: bytes) -> List[Operation]:
+    check(len(data) >= ASSET_TRANSACTION.size, "the transaction is too short")
+    length = ASSET_TRANSACTION.unpack_from(data)[-1]
+    check(len(data) == ASSET_TRANSACTION.size + length + 64, "the transaction has a wrong length")
+    reader, operations = Reader(data[ASSET_TRANSACTION.size:-64]), []
+    while reader.rest:
+        code = reader.number(1)
+        check(code in OPERATIONS, "an operation has an unknown kind")
+        kind, layout = OPERATIONS[code]
+        asset = read_definition(reader).id if kind == "define" else reader.take(32)
+        fields = {name: reader.take(size) if size == 32 else reader.number(size) for name, size in layout}
+        operations.append(Operation(kind, asset, fields, reader.text()))
+    return operations
+
+
+def day_of(day: int) -> str:
+    return "never" if day == NEVER else str(date(1970, 1, 1) + timedelta(day))
+
+
+def describe_operation(operation: Operation, asset: Asset, prefix: str) -> str:
+    fields = dict(operation.fields)
+    parts = [f"{operation.kind} {asset.show(fields.pop('amount')) if 'amount' in fields else asset.symbol}"]
+    for name, value in fields.items():
+        text = asset.show(value) if name in TOTALS else day_of(value) if "day" in name else address_of(prefix, value)
+        parts.append(f"{name} {text}")
+    return ", ".join(parts + [f"memo {operation.memo!a}"] * bool(operation.memo))
+
+
+def describe_periods(operations: List[Operation], asset: Asset) -> List[str]:
+    days = {it.fields["day"]: it.fields for it in operations if it.kind == "certify" and it.asset == asset.id}
+    ends, lines = [days[day] for day in sorted(days)], []
+    for before, after in zip(ends, ends[1:]):
+        changes = ", ".join(f"{name} {asset.show(after[name] - before[name])}" for name in TOTALS[:3])
+        lines.append(f"statement from {day_of(before['day'] + 1)} to {day_of(after['day'])}: opening "
+                     f"{asset.show(before['outstanding'])}, {changes}, closing {asset.show(after['outstanding'])}")
+    return lines
+
+
+def describe_assets(data: bytes, definitions: Any, network: Network) -> List[str]:
+    """Checks the definitions of a receipt against its transaction, and describes operations and statements."""
+    check(isinstance(definitions, list), "definitions is no list")
+    operations, encoded = decode_operations(data), [unhex(value, "a definition") for value in definitions]
+    named = list(dict.fromkeys(operation.asset for operation in operations))
+    check([tagged("rensa/asset", each) for each in encoded] == named, "the definitions are not those of the assets")
+    assets = {asset.id: asset for asset in (read_definition(Reader(each)) for each in encoded)}
+    lines = [describe_operation(operation, assets[operation.asset], network.prefix) for operation in operations]
+    lines += [line for asset in assets.values() for line in describe_periods(operations, asset)]
+    if any(operation.kind == "certify" for operation in operations):
+        lines.append("This proves the figures of the ledger. It does not prove that money backs them.")
+    return lines
 
 
 def root_of(transaction: bytes, path: List[Any]) -> bytes:
@@ -259,14 +371,18 @@ def verify(receipt: str, genesis: str) -> str:
     network = network_of(json.loads(genesis, object_pairs_hook=unique))
     check(len(network.validators) > 0, "only quorum networks have receipts")
     document = json.loads(receipt.removeprefix("\ufeff"), object_pairs_hook=unique)
-    version, network_hash, transaction, path, headers, certificate, changes = values(document, RECEIPT)
+    has_assets = isinstance(document, dict) and "definitions" in document
+    version, network_hash, transaction, path, headers, certificate, changes, *definitions = values(
+        document, RECEIPT + " definitions" * has_assets)
     check(all(isinstance(value, list) for value in (path, headers, changes)) and len(headers) > 0, "a list is missing")
     pairs = [values(change, "header certificate") for change in changes]
-    check(type(version) is int and version == 1, "the version is not 1")
+    check(type(version) is int and version == 1 + has_assets, "the version does not fit the fields")
 
     check(unhex(network_hash, "networkHash") == network.hash, "the receipt is for another network")
     data, chain = unhex(transaction, "the transaction"), [decode_header(header) for header in headers]
-    sender, recipient, amount = decode_transaction(data, network)
+    check(data[:1] == bytes([version]), "the version is not that of the transaction")
+    check(not has_assets or chain[0].rules >= 2, "the rules of the block have no assets")
+    check_signature(data, network)
     check(root_of(data, path) == chain[0].transactions_root, "the path does not lead to the block's transactions")
     check(all(a.hash == b.parent for a, b in zip(chain, chain[1:])), "the headers are no chain")
 
@@ -280,8 +396,10 @@ def verify(receipt: str, genesis: str) -> str:
         validators, last_height = sorted({*validators} ^ {header.state_root}), header.height
         check(1 <= len(validators) <= 63, "a change leaves no valid number of validators")
     check_certificate(certificate, chain[-1].hash, network, len(pairs), validators)
-    source, target = address_of(network.prefix, sender), address_of(network.prefix, recipient)
-    return f"{amount} mon from {source} to {target} in block {chain[0].height}"
+    if not has_assets:
+        return f"{describe_payment(data, network)} in block {chain[0].height}"
+    title = f"operations of {address_of(network.prefix, data[5:37])} in block {chain[0].height}"
+    return "\n  ".join([title] + describe_assets(data, definitions[0], network))
 
 
 def main() -> int:

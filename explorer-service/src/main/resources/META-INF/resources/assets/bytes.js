@@ -62,6 +62,11 @@ export class Reader {
     return value;
   }
 
+  /** A length of two bytes, then UTF-8. */
+  text() {
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(this.take(Number(this.number(2))));
+  }
+
   end() {
     if (this.at !== this.bytes.length) {
       throw new Error("bytes are left over");

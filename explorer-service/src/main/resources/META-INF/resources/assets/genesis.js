@@ -4,7 +4,7 @@ import { fromHex, join, number, toHex } from "./bytes.js";
 import { sha256 } from "./libraries/noble.min.js";
 
 const retargeting = ["none", "asert"];
-const versions = { work: 1, quorum: 2 };
+const versions = { work: 1, quorum: 2, assets: 3 };
 const zeros = new Uint8Array(32);
 
 /** JSON whose numbers become texts: a number of JavaScript holds only 53 of their 63 bits. */
@@ -36,10 +36,21 @@ function allocations(document) {
   return list(sorted.map(([key, amount]) => join(fromHex(key), amount)));
 }
 
+function rulesOf(document) {
+  return Number(document.quorum?.rules ?? 1);
+}
+
+/** An entry begins with its key, so the order of the texts is that of the keys. */
+function assets(document) {
+  const entries = (document.assetEntries ?? []).map((entry) => entry.toLowerCase()).sort();
+  return join(number(rulesOf(document), 4), number(entries.length, 4), fromHex(entries.join("")));
+}
+
 function encode(document, validators) {
+  const hasAssets = rulesOf(document) !== 1;
   const rule = retargeting.indexOf(document.retargeting.toLowerCase());
   return join(
-    number(validators ? versions.quorum : versions.work, 1),
+    number(hasAssets ? versions.assets : validators ? versions.quorum : versions.work, 1),
     text(document.name),
     text(document.addressPrefix),
     text(document.coinSymbol),
@@ -56,12 +67,13 @@ function encode(document, validators) {
     whole(document.minimumFee),
     allocations(document),
     ...(validators ? [list(validators.map(fromHex)), whole(document.quorum.heartbeatMillis)] : []),
+    ...(hasAssets ? [assets(document)] : []),
   );
 }
 
 function networkHash(document, genesis) {
   const header = join(
-    number(1, 4),
+    number(rulesOf(document), 4),
     number(0, 8),
     sha256(genesis),
     sha256(),

@@ -1,11 +1,14 @@
-// Verifies a receipt: proof that a payment is final (docs/protocol.md, section 12). Nothing is asked of anybody.
+// Verifies a receipt: proof that a transaction is final (docs/protocol.md, section 12). Nothing is asked of anybody.
 import { toAddress } from "./address.js";
 import { fromHex, join, number, Reader, toHex } from "./bytes.js";
 import { sha256, taggedHash, verify } from "./libraries/noble.min.js";
+import { assetsOf, periodsOf, readDefinition, readOperations } from "./operations.js";
 
 const zeroKey = "00".repeat(32);
 const mostValidators = 63;
 const finalize = 3n;
+const assetRules = 2n;
+const newestRules = 2n;
 
 /** The receipt proves nothing; reason is a word that the page has a sentence for. */
 export class InvalidReceipt extends Error {
@@ -39,17 +42,21 @@ function textOf(bytes) {
 /** Tools may format the JSON. An additional or repeated field is refused, because a reader could take it for proven. */
 function parse(bytes) {
   const text = textOf(bytes);
-  const { receipt, networkHash, transaction, path, headers, certificate, changes } = JSON.parse(text);
+  const { receipt, networkHash, transaction, path, headers, certificate, changes, definitions } = JSON.parse(text);
+  const signed = readTransaction(fromHex(transaction));
+  const hasAssets = signed.version === 2;
   const texts = [networkHash, transaction, certificate, ...path, ...headers];
   texts.push(...changes.flatMap((change) => [change.header, change.certificate]));
   // No value contains a colon, so each colon belongs to a field.
   const fields = text.split(":").length - 1;
-  if (receipt !== 1 || fields !== 7 + 2 * changes.length || texts.some((each) => typeof each !== "string")) {
+  const expected = (hasAssets ? 8 : 7) + 2 * changes.length;
+  if (receipt !== signed.version || fields !== expected || texts.some((each) => typeof each !== "string")) {
     throw new Error("another form");
   }
   return {
     networkHash: toHex(fromHex(networkHash)),
-    transaction: readTransaction(fromHex(transaction)),
+    transaction: signed,
+    definitions: hasAssets ? definitions.map((definition) => decodeDefinition(fromHex(definition))) : [],
     path: path.map(readStep),
     headers: headers.map((header) => readHeader(fromHex(header))),
     certificate: readCertificate(fromHex(certificate)),
@@ -60,22 +67,43 @@ function parse(bytes) {
   };
 }
 
+function decodeDefinition(bytes) {
+  const reader = new Reader(bytes);
+  const definition = readDefinition(reader);
+  reader.end();
+  return definition;
+}
+
+function readPayment(reader) {
+  const recipient = reader.take(32);
+  const [amount, fee] = [reader.number(8), reader.number(8)];
+  reader.number(8);
+  if (amount === 0n) {
+    throw new Error("no payment");
+  }
+  return { recipient, amount, fee, memo: reader.text(), operations: [] };
+}
+
+function readAssetBody(reader) {
+  const fee = reader.number(8);
+  reader.number(8);
+  return { fee, operations: readOperations(reader.take(Number(reader.number(2)))) };
+}
+
 function readTransaction(bytes) {
   const reader = new Reader(bytes);
-  const version = reader.number(1);
+  const version = Number(reader.number(1));
   reader.take(4);
   const sender = reader.take(32);
-  const nonce = reader.number(8);
-  const recipient = reader.take(32);
-  const [amount, fee, validUntil] = [reader.number(8), reader.number(8), reader.number(8)];
-  const memo = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(reader.take(Number(reader.number(2))));
+  reader.number(8);
+  if (version !== 1 && version !== 2) {
+    throw new Error("another version");
+  }
+  const body = version === 1 ? readPayment(reader) : readAssetBody(reader);
   const unsigned = bytes.slice(0, reader.at);
   const signature = reader.take(64);
   reader.end();
-  if (version !== 1n || amount === 0n) {
-    throw new Error("no transaction");
-  }
-  return { id: sha256(bytes), sender, nonce, recipient, amount, fee, validUntil, memo, unsigned, signature };
+  return { id: sha256(bytes), version, sender, ...body, unsigned, signature };
 }
 
 function readStep(text) {
@@ -89,7 +117,10 @@ function readStep(text) {
 /** What the hash covers needs no check of its own: validators vote only for valid blocks. */
 function readHeader(bytes) {
   const reader = new Reader(bytes);
-  reader.take(4);
+  const rules = reader.number(4);
+  if (rules < 1n || rules > newestRules) {
+    throw new Error("unknown rules");
+  }
   const height = reader.number(8);
   const parent = reader.hex(32);
   const transactionsRoot = reader.hex(32);
@@ -98,7 +129,8 @@ function readHeader(bytes) {
   reader.take(4 + 32);
   const endsEpoch = (reader.number(8) & 1n) === 1n;
   reader.end();
-  return { height, parent, transactionsRoot, stateRoot, timestampMillis, endsEpoch, hash: toHex(sha256(sha256(bytes))) };
+  const hash = toHex(sha256(sha256(bytes)));
+  return { rules, height, parent, transactionsRoot, stateRoot, timestampMillis, endsEpoch, hash };
 }
 
 function readCertificate(bytes) {
@@ -167,13 +199,13 @@ function change(validators, header, genesis) {
 }
 
 /**
- * Verifies every part and returns what the receipt proves.
+ * Verifies every part and returns what the receipt proves. Only a payment of coins has recipient, amount and memo.
  *
  * bytes: the file. genesis: of readGenesis. anchor: optional, the id of a trusted epoch or the hash of a trusted block.
  * Throws InvalidReceipt.
  */
 export function verifyReceipt(bytes, genesis, anchor) {
-  const { networkHash, transaction, path, headers, certificate, changes } = reading(() => parse(bytes));
+  const { networkHash, transaction, path, headers, certificate, changes, definitions } = reading(() => parse(bytes));
   must(networkHash === genesis.networkHash, "network");
   must(genesis.validators, "mined");
   must(headers.length > 0, "form");
@@ -182,6 +214,8 @@ export function verifyReceipt(bytes, genesis, anchor) {
   must(verify(transaction.signature, message, transaction.sender), "signature");
   must(rootOf(transaction.id, path) === headers[0].transactionsRoot, "path");
   must(headers.every((header, i) => i === 0 || header.parent === headers[i - 1].hash), "headers");
+  must(transaction.version === 1 || headers[0].rules >= assetRules, "rules");
+  must(definitions.map(({ id }) => id).join() === assetsOf(transaction.operations).join(), "definitions");
   let validators = genesis.validators;
   const anchors = [certificate.epoch, ...changes.map((each) => each.certificate.epoch), ...headers.map(({ hash }) => hash)];
   changes.forEach((each, epoch) => {
@@ -193,10 +227,13 @@ export function verifyReceipt(bytes, genesis, anchor) {
   return {
     id: toHex(transaction.id),
     sender: toAddress(genesis.addressPrefix, transaction.sender),
-    recipient: toAddress(genesis.addressPrefix, transaction.recipient),
+    recipient: transaction.recipient && toAddress(genesis.addressPrefix, transaction.recipient),
     amount: transaction.amount,
     fee: transaction.fee,
     memo: transaction.memo,
+    operations: transaction.operations,
+    periods: periodsOf(transaction.operations),
+    definitions,
     block: headers[0],
     voters: certificate.signatures.length,
     validators,

@@ -1,10 +1,12 @@
 // The page that verifies receipts. Files stay in the browser; only the network's own genesis is loaded, if no other was chosen.
+import { toAddress } from "./address.js";
 import { readGenesis } from "./genesis.js";
 import { addressOf } from "./place.js";
 import { InvalidReceipt, verifyReceipt } from "./receipt.js";
 
 const mostBytes = 16 * 2 ** 20;
-const monOfCoin = 10n ** 8n;
+const coinDecimals = 8;
+const dayMillis = 86_400_000;
 const receipt = document.getElementById("receipt");
 const genesis = document.getElementById("genesis");
 const anchor = document.getElementById("anchor");
@@ -42,9 +44,71 @@ async function knownNetwork() {
   }
 }
 
-function coins(mon) {
-  const rest = (mon % monOfCoin).toString().padStart(8, "0").replace(/0+$/, "");
-  return (mon / monOfCoin).toLocaleString("en") + (rest && `.${rest}`);
+function quantity(units, { decimals, symbol }) {
+  const one = 10n ** BigInt(decimals);
+  const rest = (units % one).toString().padStart(decimals, "0").replace(/0+$/, "");
+  return `${(units / one).toLocaleString("en")}${rest && `.${rest}`} ${symbol}`;
+}
+
+function date(day) {
+  return new Date(day * dayMillis).toISOString().slice(0, 10);
+}
+
+function zone({ utcOffsetMinutes }) {
+  const hours = new Date(Math.abs(utcOffsetMinutes) * 60_000).toISOString().slice(11, 16);
+  return utcOffsetMinutes === 0 ? "UTC" : `UTC${utcOffsetMinutes < 0 ? "-" : "+"}${hours}`;
+}
+
+/** The amounts, days and accounts of an operation or a period, as people write them. */
+function textsOf(fields, asset, network) {
+  const texts = { symbol: asset.symbol, name: asset.name, id: asset.id, memo: fields.memo };
+  for (const [name, value] of Object.entries(fields)) {
+    if (typeof value === "bigint") {
+      texts[name] = quantity(value, asset);
+    } else if (Number.isFinite(value)) {
+      texts[name] = date(value);
+    } else if (value instanceof Uint8Array) {
+      texts[name] = toAddress(network.addressPrefix, value);
+    }
+  }
+  return texts;
+}
+
+/** A copy of a template, without the rows that have no text and the words that do not apply. */
+function copyOf(template, texts, words) {
+  const copy = document.getElementById(template).content.cloneNode(true);
+  for (const field of copy.querySelectorAll("[data-value]")) {
+    field.textContent = texts[field.dataset.value] ?? "";
+    if (field.textContent === "") {
+      field.closest("dl > div")?.remove();
+    }
+  }
+  for (const word of copy.querySelectorAll("[data-if]")) {
+    if (!words.includes(word.dataset.if)) {
+      word.remove();
+    }
+  }
+  return copy;
+}
+
+function operationOf(operation, asset, network) {
+  const texts = textsOf(operation, asset, network);
+  const words = [operation.kind, operation.lastDay === Infinity && "never"];
+  if (operation.kind === "define") {
+    texts.decimals = `${asset.decimals}`;
+    texts.zone = zone(asset);
+    texts.cap = asset.cap > 0n ? quantity(asset.cap, asset) : "";
+    words.push(...asset.flags, asset.flags.length > 0 && "flags");
+  }
+  return copyOf("operation", { ...texts, title: texts.amount ?? asset.symbol }, words);
+}
+
+function fillAssets({ operations, periods, definitions }, network) {
+  const assetOf = ({ asset }) => definitions.find(({ id }) => id === asset);
+  const statementOf = (period, asset) => copyOf("statement", { ...textsOf(period, asset, network), zone: zone(asset) }, []);
+  document.getElementById("statements").replaceChildren(...periods.map((each) => statementOf(each, assetOf(each))));
+  document.getElementById("operations").replaceChildren(...operations.map((each) => operationOf(each, assetOf(each), network)));
+  document.getElementById("backing").hidden = !operations.some(({ kind }) => kind === "certify");
 }
 
 function time(millis) {
@@ -53,7 +117,7 @@ function time(millis) {
 
 function fill(proof, network) {
   const texts = {
-    amount: `${coins(proof.amount)} ${network.coinSymbol}`,
+    amount: proof.amount && quantity(proof.amount, { decimals: coinDecimals, symbol: network.coinSymbol }),
     sender: proof.sender,
     recipient: proof.recipient,
     memo: proof.memo,
@@ -69,9 +133,11 @@ function fill(proof, network) {
     validators: proof.validators.join(" "),
   };
   for (const [name, text] of Object.entries(texts)) {
-    outcomes.querySelector(`[data-field="${name}"]`).textContent = text;
+    const field = outcomes.querySelector(`[data-field="${name}"]`);
+    field.textContent = text ?? "";
+    (field.closest("dl > div") ?? field).hidden = !text;
   }
-  outcomes.querySelector('[data-field="memo"]').closest("div").hidden = proof.memo === "";
+  fillAssets(proof, network);
 }
 
 function show(outcome, reason) {
@@ -107,14 +173,14 @@ async function check() {
 }
 
 function offerDrop(field) {
-  const zone = field.closest("label");
+  const area = field.closest("label");
   for (const type of ["dragenter", "dragover", "dragleave", "drop"]) {
-    zone.addEventListener(type, (event) => {
+    area.addEventListener(type, (event) => {
       event.preventDefault();
-      zone.classList.toggle("over", type === "dragenter" || type === "dragover");
+      area.classList.toggle("over", type === "dragenter" || type === "dragover");
     });
   }
-  zone.addEventListener("drop", ({ dataTransfer }) => {
+  area.addEventListener("drop", ({ dataTransfer }) => {
     if (dataTransfer.files.length) {
       field.files = dataTransfer.files;
       check();

@@ -1,32 +1,33 @@
 package dev.rensa.protocol;
 
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.AssetBody;
-import dev.rensa.protocol.execution.AssetCalendar;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
-import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.asset.AssetTotals;
-import dev.rensa.protocol.execution.BlockContext;
-import dev.rensa.protocol.state.CalendarSum;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.execution.ExecutionResult;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.HexFormat;
-import java.time.Instant;
-import dev.rensa.protocol.receipt.InvalidReceiptException;
-import java.util.List;
-import java.time.LocalDate;
-import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.crypto.PrivateKey;
-import java.util.Set;
-import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.execution.AssetCalendar;
+import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.ExecutionResult;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.execution.StateTransition;
-import java.util.stream.Stream;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.state.CalendarSum;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Plays the worked example of docs/protocol-assets.md, and checks it against the code, to the byte. */
@@ -48,37 +49,61 @@ class AssetDocumentTest {
         assertThat(DOCUMENT.bytes("asset-transaction")).isEqualTo(redemption.toBytes());
         assertThat(AssetVectors.receipt("payment").transaction()).isEqualTo(redemption);
         assertThat(DOCUMENT.bytes("lot"))
-                .isEqualTo(state.lot(new LotKey(CUSTOMER.publicKey(), POINT.id(), day("2026-02-15"))).toBytes());
+                .isEqualTo(state.lot(new LotKey(CUSTOMER.publicKey(), POINT.id(), day("2026-02-15")))
+                        .toBytes());
     }
 
     @Test
     void shouldShowTheCalendarAndItsTotals() throws IOException {
         playExample();
 
-        assertThat(state.changed().stream().filter(CalendarSum.class::isInstance).map(CalendarSum.class::cast)
-                        .map(sum -> "%d/%d %d %d %d".formatted(sum.stateKey().level(), sum.stateKey().index(), sum.issued(), sum.redeemed(), sum.due())))
+        assertThat(state.changed().stream()
+                        .filter(CalendarSum.class::isInstance)
+                        .map(CalendarSum.class::cast)
+                        .map(sum -> "%d/%d %d %d %d"
+                                .formatted(
+                                        sum.stateKey().level(),
+                                        sum.stateKey().index(),
+                                        sum.issued(),
+                                        sum.redeemed(),
+                                        sum.due())))
                 .containsExactlyInAnyOrderElementsOf(rows("calendar"));
         assertThat(Stream.of("2026-01-31", "2026-02-28").map(date -> {
-            AssetTotals totals = AssetCalendar.atEndOf(day(date), POINT.id(), state);
-            return "%s %d %d %d %d".formatted(date, totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding());
-        })).containsExactlyElementsOf(rows("totals"));
+                    AssetTotals totals = AssetCalendar.atEndOf(day(date), POINT.id(), state);
+                    return "%s %d %d %d %d"
+                            .formatted(
+                                    date, totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding());
+                }))
+                .containsExactlyElementsOf(rows("totals"));
     }
 
     /** Returns the redemption. */
     private Transaction playExample() {
         GENESIS.entries().forEach(state::put);
         play("2026-01-10", CAFE, 1, new AssetOperation.Define(POINT, ""));
-        play("2026-01-10", CAFE, 0, new AssetOperation.Issue(POINT.id(), CUSTOMER.publicKey(), day("2026-02-15"), 500, ""));
-        Transaction redemption = play("2026-02-05", CUSTOMER, 0,
+        play(
+                "2026-01-10",
+                CAFE,
+                0,
+                new AssetOperation.Issue(POINT.id(), CUSTOMER.publicKey(), day("2026-02-15"), 500, ""));
+        Transaction redemption = play(
+                "2026-02-05",
+                CUSTOMER,
+                0,
                 new AssetOperation.Redeem(POINT.id(), CAFE.publicKey(), day("2026-02-15"), 120, "order 4711"));
-        play("2026-02-20", CAFE, 0, new AssetOperation.Issue(POINT.id(), CUSTOMER.publicKey(), day("2026-08-31"), 200, ""));
+        play(
+                "2026-02-20",
+                CAFE,
+                0,
+                new AssetOperation.Issue(POINT.id(), CUSTOMER.publicKey(), day("2026-08-31"), 200, ""));
         return redemption;
     }
 
     private Transaction play(String date, PrivateKey sender, long feeCoins, AssetOperation operation) {
         long noonMillis = Instant.parse(date + "T03:00:00Z").toEpochMilli();
         long nonce = state.account(sender.publicKey()).nextNonce();
-        Transaction transaction = AssetBody.of(Genesis.networkId(GENESIS.networkHash()), sender.publicKey(), nonce, List.of(operation))
+        Transaction transaction = AssetBody.of(
+                        Genesis.networkId(GENESIS.networkHash()), sender.publicKey(), nonce, List.of(operation))
                 .withFee(Amount.ofCoins(feeCoins))
                 .withValidUntilMillis(noonMillis + 600_000)
                 .sign(sender, GENESIS.networkHash(), new byte[32]);
@@ -88,7 +113,11 @@ class AssetDocumentTest {
     }
 
     private static List<String> rows(String name) throws IOException {
-        return DOCUMENT.block(name).lines().skip(1).map(line -> line.replaceAll(" +", " ")).toList();
+        return DOCUMENT.block(name)
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceAll(" +", " "))
+                .toList();
     }
 
     private static Day day(String date) {

@@ -15,7 +15,8 @@ public final class AssetVectors {
 
     public static String text(String name) {
         try {
-            return Files.readString(Path.of("src/test/resources/vectors/assets", name + ".json")).strip();
+            return Files.readString(Path.of("src/test/resources/vectors/assets", name + ".json"))
+                    .strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,14 +1,15 @@
 package dev.rensa.protocol;
 
-import java.util.HexFormat;
-import java.util.Map;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The named code blocks of a document in docs. */
 record DocumentExamples(String file) {
@@ -17,7 +18,8 @@ record DocumentExamples(String file) {
     }
 
     String block(String name) throws IOException {
-        Matcher block = Pattern.compile("```" + name + "\n(.*?)```", Pattern.DOTALL).matcher(text());
+        Matcher block =
+                Pattern.compile("```" + name + "\n(.*?)```", Pattern.DOTALL).matcher(text());
         assertThat(block.find()).as("%s has a block ```%s", file, name).isTrue();
         return block.group(1);
     }

@@ -17,15 +17,11 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,9 +105,8 @@ class ProtocolDocumentTest {
 
     @Test
     void shouldNameEveryFieldOfAProof() throws IOException {
-        String section = DOCUMENT.text()
-                .split("### Proofs of transactions", -1)[1]
-                .split("\n#", -1)[0];
+        String section =
+                DOCUMENT.text().split("### Proofs of transactions", -1)[1].split("\n#", -1)[0];
         Set<String> named = Pattern.compile("(?m)^\\| ([a-z][A-Za-z, ]+) \\| ")
                 .matcher(section)
                 .results()

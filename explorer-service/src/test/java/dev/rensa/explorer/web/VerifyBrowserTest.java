@@ -90,6 +90,43 @@ class VerifyBrowserTest extends BrowserStories {
     }
 
     @Test
+    void shouldShowOperationsAndStatementsAndRefuseForgedDefinitions() throws IOException {
+        Page page = browser.desk();
+        page.navigate("/verify");
+        choose(page, "#genesis", sample("genesis"));
+
+        choose(page, "#receipt", sample("statement"));
+        assertThat(page.locator("#statements dd")).containsText(new String[] {
+            "2026-02-01 – 2026-02-28 UTC+09:00", "500 POINT", "200 POINT", "120 POINT", "380 POINT", "200 POINT"
+        });
+        assertThat(page.locator("#backing")).isVisible();
+        Browser.picture(page, "verify-statement", true);
+        Browser.mustBeOpenToAll(page);
+
+        choose(page, "#receipt", sample("all-operations"));
+        assertThat(page.locator("#operations h3"))
+                .containsText(new String[] {"1,234.5 GIFT", "0.05 GIFT", "150 POINT"});
+        assertThat(page.locator("#operations .memo").first()).containsText("<b>");
+        Browser.picture(page, "verify-operations", true);
+
+        choose(page, "#receipt", sample("payment").replace("7300021c", "7302021c"));
+        assertThat(page.locator("[data-reason='definitions']")).isVisible();
+        choose(page, "#receipt", sample("invalid-under-rules-1"));
+        assertThat(page.locator("[data-reason='rules']")).isVisible();
+
+        choose(page, "#genesis", sample("copy-genesis"));
+        choose(page, "#receipt", sample("copy-payment"));
+        assertThat(page.locator("#operations h3")).containsText("50 POINT");
+        assertThat(page.locator("#backing")).isHidden();
+        assertThat(field(page, "recipient")).isHidden();
+        assertThat(page.locator("#outcomes dt:visible")).not().containsText(new String[] {"Memo"});
+    }
+
+    private static String sample(String name) throws IOException {
+        return Files.readString(Path.of("../protocol/src/test/resources/vectors/assets", name + ".json"));
+    }
+
+    @Test
     void shouldRefuseReceiptsThatAreChangedOrOfAnotherNetwork() {
         String receipt = json(RECEIPT);
         Page page = browser.desk("ja", ColorScheme.DARK);

@@ -61,6 +61,32 @@ class OtherVerifierTest {
         }
     }
 
+    @Test
+    void shouldVerifyAssetsAndRefuseForgedDefinitions() throws IOException {
+        verifier = PythonVerifier.in(directory, sample("genesis"));
+
+        assertThat(verifier.verify(sample("payment")).output())
+                .startsWith("valid: ")
+                .contains("redeem 120 POINT, at ex1");
+        assertThat(verifier.verify(sample("all-operations")).output()).contains("issue 1234.5 GIFT", "hand-over GIFT");
+        assertThat(verifier.verify(sample("statement")).output())
+                .contains("from 2026-02-01 to 2026-02-28: opening 500 POINT, issued 200 POINT, redeemed 120 POINT,"
+                        + " expired 380 POINT, closing 200 POINT");
+        assertThat(verifier.verify(sample("payment").replace("7300021c", "7302021c"))
+                        .output())
+                .startsWith("invalid: the definitions");
+        assertThat(verifier.verify(sample("invalid-under-rules-1")).output()).startsWith("invalid: the rules");
+        assertThat(PythonVerifier.in(directory, sample("copy-genesis"))
+                        .verify(sample("copy-payment"))
+                        .exitCode())
+                .isZero();
+    }
+
+    private static String sample(String name) throws IOException {
+        return Files.readString(Path.of(
+                System.getProperty("rensa.root"), "protocol/src/test/resources/vectors/assets", name + ".json"));
+    }
+
     private static String example(String name) throws IOException {
         Matcher block =
                 Pattern.compile("```" + name + "\n(.*?)\n```", Pattern.DOTALL).matcher(Files.readString(DOCUMENT));

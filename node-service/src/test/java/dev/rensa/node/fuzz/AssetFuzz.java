@@ -1,13 +1,13 @@
 package dev.rensa.node.fuzz;
 
-import java.util.ArrayList;
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.codec.ByteReader;
-import java.util.List;
 import dev.rensa.protocol.receipt.Receipt;
 import dev.rensa.protocol.state.StateEntry;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Transactions of version 2, definitions and state entries. Each decoder gets every input. */
 public final class AssetFuzz {
@@ -16,7 +16,8 @@ public final class AssetFuzz {
     public static void fuzzerTestOneInput(byte[] input) {
         FuzzCheck.roundTrip(input, Transaction::decode, AssetFuzz::encodeAgain);
         FuzzCheck.roundTrip(input, AssetDefinition::decode, AssetDefinition::toBytes);
-        FuzzCheck.roundTrip(input, bytes -> ByteReader.decodeAll(bytes, StateEntry::readPossiblyEmpty), StateEntry::toBytes);
+        FuzzCheck.roundTrip(
+                input, bytes -> ByteReader.decodeAll(bytes, StateEntry::readPossiblyEmpty), StateEntry::toBytes);
     }
 
     /** A transaction keeps its bytes, so only its body shows what was read. */

@@ -31,6 +31,8 @@ public final class GenesisFuzz {
     }
 
     static List<byte[]> seeds() {
-        return List.of(GenesisDocument.of(DevelopmentGenesis.get()).toJson().getBytes(StandardCharsets.UTF_8), AssetSamples.text("copy-genesis").getBytes(StandardCharsets.UTF_8));
+        return List.of(
+                GenesisDocument.of(DevelopmentGenesis.get()).toJson().getBytes(StandardCharsets.UTF_8),
+                AssetSamples.text("copy-genesis").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -108,12 +108,18 @@ class ReceiptCommandTest {
     @Test
     void shouldShowEveryOperationAndKeepNamesAndMemosOnTheirLines() throws IOException {
         assertThat(verifySample("payment")).isZero();
-        assertThat(text()).contains("redeem       120 POINT at ex1prwzv", "last day 2026-02-15").doesNotContain("money");
+        assertThat(text())
+                .contains("redeem       120 POINT at ex1prwzv", "last day 2026-02-15")
+                .doesNotContain("money");
 
         assertThat(verifySample("all-operations")).isZero();
         assertThat(text())
-                .contains("GIFT, 2 decimals, days in UTC-03:30, cap 10000 GIFT, transferable, members only, controllable")
-                .contains("issue        1234.5 GIFT to ex1", "reclaim      150 POINT from ex1", "hand-over    GIFT to ex1")
+                .contains(
+                        "GIFT, 2 decimals, days in UTC-03:30, cap 10000 GIFT, transferable, members only, controllable")
+                .contains(
+                        "issue        1234.5 GIFT to ex1",
+                        "reclaim      150 POINT from ex1",
+                        "hand-over    GIFT to ex1")
                 .contains("\"ギフト券\\u202e\"", "\"家賃\\u000a  issue        9 GIFT\\u001b[2K<b>\"")
                 .doesNotContain("statement");
     }

@@ -1,16 +1,5 @@
 package dev.rensa.node.setup;
 
-import dev.rensa.protocol.transaction.AssetBody;
-import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.state.AssetState;
-import dev.rensa.protocol.block.BlockHeader;
-import dev.rensa.protocol.crypto.Hash;
-import dev.rensa.protocol.state.KnownAccount;
-import dev.rensa.protocol.state.KnownAccountKey;
-import dev.rensa.protocol.genesis.QuorumRules;
-import java.util.Set;
-import dev.rensa.protocol.transaction.Transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -18,17 +7,27 @@ import dev.rensa.node.chain.BusyNode;
 import dev.rensa.node.fuzz.AssetSamples;
 import dev.rensa.node.store.RocksStorage;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.GenesisDocument;
+import dev.rensa.protocol.genesis.QuorumRules;
 import dev.rensa.protocol.mnemonic.AccountPath;
 import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,6 +42,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -255,7 +255,8 @@ class SetupCommandsTest {
         assertThat(genesis("network").block0().header().version()).isEqualTo(2);
         assertThat(genesis("network").minimumFee()).isEqualTo(Amount.ZERO);
         assertThat(read("old/genesis.json")).doesNotContain("rules");
-        assertThat(run("genesis", "--name", "x", "--rules", "3", "--directory", path("x"))).isEqualTo(1);
+        assertThat(run("genesis", "--name", "x", "--rules", "3", "--directory", path("x")))
+                .isEqualTo(1);
     }
 
     @Test
@@ -264,10 +265,23 @@ class SetupCommandsTest {
         PrivateKey creator = PrivateKey.of(HexFormat.of().parseHex("05".repeat(32)));
         source = source.withAllocations(List.of(new Allocation(creator.publicKey(), Amount.ofCoins(1))));
         AssetDefinition stamp = new AssetDefinition(creator.publicKey(), "STAMP", "Stamps", 0, 0, 0, Set.of());
-        List<Transaction> define = List.of(AssetBody.of(Genesis.networkId(source.networkHash()), creator.publicKey(), 0, List.of(new AssetOperation.Define(stamp, "")))
-                .withFee(Amount.ofCoins(1)).sign(creator, source.networkHash(), new byte[32]));
-        BlockHeader header = new BlockHeader(2, 1, source.networkHash(), Block.transactionsRoot(define), Hash.ZERO,
-                source.timestampMillis() + 1, QuorumRules.TARGET, PublicKey.fromHex("07".repeat(32)), 2);
+        List<Transaction> define = List.of(AssetBody.of(
+                        Genesis.networkId(source.networkHash()),
+                        creator.publicKey(),
+                        0,
+                        List.of(new AssetOperation.Define(stamp, "")))
+                .withFee(Amount.ofCoins(1))
+                .sign(creator, source.networkHash(), new byte[32]));
+        BlockHeader header = new BlockHeader(
+                2,
+                1,
+                source.networkHash(),
+                Block.transactionsRoot(define),
+                Hash.ZERO,
+                source.timestampMillis() + 1,
+                QuorumRules.TARGET,
+                PublicKey.fromHex("07".repeat(32)),
+                2);
         HttpServer node = serve(source, 1, new Block(header, define).toBytes());
         try {
             String url = "http://127.0.0.1:" + node.getAddress().getPort();

@@ -1,7 +1,5 @@
 package dev.rensa.protocol.codec;
 
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.receipt.InvalidReceiptException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
@@ -15,6 +13,8 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.receipt.InvalidReceiptException;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
 import java.util.Arrays;
@@ -56,8 +56,12 @@ class MutatedBytesTest {
         byte[] bytes = AssetVectors.receipt("all-operations").transaction().toBytes();
 
         // A transaction keeps its bytes, so only its body shows what was read.
-        int refused = mutate(bytes, Transaction::decode, read -> read instanceof AssetTransaction assets
-                ? assets.body().withSignature(read.signature()).toBytes() : read.toBytes());
+        int refused = mutate(
+                bytes,
+                Transaction::decode,
+                read -> read instanceof AssetTransaction assets
+                        ? assets.body().withSignature(read.signature()).toBytes()
+                        : read.toBytes());
 
         assertThat(refused).as("seed %d", seed).isPositive();
     }

@@ -1,16 +1,16 @@
 package dev.rensa.protocol.execution;
 
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.time.ZoneOffset;
-import java.math.BigInteger;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 
 /**
  * The rules of docs/protocol-assets.md, written again with maps and big integers. It uses no class of the protocol.
@@ -21,7 +21,13 @@ final class AssetModel {
     static final long COIN = 100_000_000;
     static final String OK = "ok";
 
-    record Asset(int creator, String symbol, int offsetMinutes, long cap, boolean transferable, boolean membersOnly,
+    record Asset(
+            int creator,
+            String symbol,
+            int offsetMinutes,
+            long cap,
+            boolean transferable,
+            boolean membersOnly,
             boolean controllable) {}
 
     /** An operation uses the fields of its kind. */
@@ -92,7 +98,9 @@ final class AssetModel {
 
     private BigInteger sum(Asset asset, long day, String what) {
         return journal.stream()
-                .filter(line -> line.day() <= day && line.what().equals(what) && line.asset().equals(asset))
+                .filter(line -> line.day() <= day
+                        && line.what().equals(what)
+                        && line.asset().equals(asset))
                 .map(Line::amount)
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
@@ -134,7 +142,8 @@ final class AssetModel {
         Asset asset = step.asset();
         if (step.kind().equals("define")) {
             boolean isTaken = Set.of("MON", "RNS").contains(asset.symbol())
-                    || issuers.keySet().stream().anyMatch(other -> other.symbol().equals(asset.symbol()));
+                    || issuers.keySet().stream()
+                            .anyMatch(other -> other.symbol().equals(asset.symbol()));
             return first(unless(asset.creator() == sender, "not-issuer"), unless(!isTaken, "symbol-taken"));
         }
         if (!issuers.containsKey(asset)) {
@@ -146,9 +155,15 @@ final class AssetModel {
         String alive = unless(step.day() >= today(asset), "last-day-passed");
         return switch (step.kind()) {
             case "issue" -> first(issuer, room(step), alive, receives(step));
-            case "transfer" -> first(unless(asset.transferable(), "not-transferable"), unfrozen(sender, asset), alive,
-                    covers(sender, step), receives(step));
-            case "redeem" -> first(unfrozen(sender, asset), unfrozen(step.recipient(), asset), alive, covers(sender, step));
+            case "transfer" ->
+                first(
+                        unless(asset.transferable(), "not-transferable"),
+                        unfrozen(sender, asset),
+                        alive,
+                        covers(sender, step),
+                        receives(step));
+            case "redeem" ->
+                first(unfrozen(sender, asset), unfrozen(step.recipient(), asset), alive, covers(sender, step));
             case "reclaim" -> first(issuer, control, alive, covers(step.holder(), step), receives(step));
             case "admit", "hand-over" -> issuer;
             case "freeze", "unfreeze" -> first(issuer, control);
@@ -163,7 +178,9 @@ final class AssetModel {
         return first(
                 unless(step.day() == NEVER || step.day() <= today(asset) + 7_305, "last-day-too-far"),
                 unless(sum(asset, NEVER, "issued").add(amount).bitLength() <= 63, "total-overflow"),
-                unless(asset.cap() == 0 || outstanding(asset).add(amount).compareTo(BigInteger.valueOf(asset.cap())) <= 0,
+                unless(
+                        asset.cap() == 0
+                                || outstanding(asset).add(amount).compareTo(BigInteger.valueOf(asset.cap())) <= 0,
                         "cap-exceeded"));
     }
 
@@ -227,6 +244,9 @@ final class AssetModel {
     }
 
     private static String first(String... reasons) {
-        return Stream.of(reasons).filter(reason -> !reason.equals(OK)).findFirst().orElse(OK);
+        return Stream.of(reasons)
+                .filter(reason -> !reason.equals(OK))
+                .findFirst()
+                .orElse(OK);
     }
 }

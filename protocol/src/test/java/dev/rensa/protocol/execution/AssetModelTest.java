@@ -1,40 +1,35 @@
 package dev.rensa.protocol.execution;
 
-import dev.rensa.protocol.state.AccountKey;
-import dev.rensa.protocol.state.AccountState;
-import dev.rensa.protocol.money.Amount;
-import java.util.ArrayList;
-import dev.rensa.protocol.transaction.AssetBody;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.AssetVectors;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.asset.AssetTotals;
-import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.execution.AssetModel.Asset;
+import dev.rensa.protocol.execution.AssetModel.Order;
+import dev.rensa.protocol.execution.AssetModel.Step;
 import dev.rensa.protocol.genesis.Genesis;
-import java.util.HashMap;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
-import java.util.List;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
-import java.util.Map;
-import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.verdict.Rejection;
-import java.util.Set;
-import dev.rensa.protocol.crypto.Signature;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -44,16 +39,22 @@ import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
-import dev.rensa.protocol.AssetVectors;
-import dev.rensa.protocol.execution.AssetModel.Asset;
-import dev.rensa.protocol.execution.AssetModel.Order;
-import dev.rensa.protocol.execution.AssetModel.Step;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.verdict.Rejection;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The state transition and an independent model play the same random transactions. {@code -Dseed=N} repeats a run. */
 class AssetModelTest {
@@ -82,17 +83,40 @@ class AssetModelTest {
                 model.moveTo(nowMillis);
                 Order order = orders.next(model);
                 play(order);
-                order.steps().stream().map(Step::asset).distinct().filter(model.issuers::containsKey).forEach(this::compareTotals);
+                order.steps().stream()
+                        .map(Step::asset)
+                        .distinct()
+                        .filter(model.issuers::containsKey)
+                        .forEach(this::compareTotals);
             }
             compareState();
             copyIntoGenesis();
         }
 
-        assertThat(reached).as("seed %d", seed).containsAll(RandomOrders.KINDS).contains(
-                "unknown-version", "unknown-sender", "nonce-too-low", "nonce-gap", "insufficient-funds",
-                "fee-below-minimum", "symbol-taken", "unknown-asset", "not-issuer", "not-transferable",
-                "not-controllable", "not-member", "account-frozen", "last-day-passed", "last-day-too-far",
-                "insufficient-lot", "cap-exceeded", "total-overflow", "day-not-over", "wrong-totals");
+        assertThat(reached)
+                .as("seed %d", seed)
+                .containsAll(RandomOrders.KINDS)
+                .contains(
+                        "unknown-version",
+                        "unknown-sender",
+                        "nonce-too-low",
+                        "nonce-gap",
+                        "insufficient-funds",
+                        "fee-below-minimum",
+                        "symbol-taken",
+                        "unknown-asset",
+                        "not-issuer",
+                        "not-transferable",
+                        "not-controllable",
+                        "not-member",
+                        "account-frozen",
+                        "last-day-passed",
+                        "last-day-too-far",
+                        "insufficient-lot",
+                        "cap-exceeded",
+                        "total-overflow",
+                        "day-not-over",
+                        "wrong-totals");
     }
 
     private void begin() {
@@ -110,16 +134,19 @@ class AssetModelTest {
         String expected = after.play(order);
         StateOverlay overlay = new StateOverlay(state);
 
-        ExecutionResult result = StateTransition.apply(transaction(order), new BlockContext(order.rules(), nowMillis, "Rns"), overlay);
+        ExecutionResult result =
+                StateTransition.apply(transaction(order), new BlockContext(order.rules(), nowMillis, "Rns"), overlay);
 
         if (result instanceof ExecutionResult.Rejected(Rejection why)) {
             assertThat(why.reason().code() + (why.operation() == null ? "" : " " + why.operation()))
-                    .as("seed %d: %s", seed, order).isEqualTo(expected);
+                    .as("seed %d: %s", seed, order)
+                    .isEqualTo(expected);
             assertThat(overlay.changed()).as("seed %d: %s", seed, order).isEmpty();
             reached.add(why.reason().code());
         } else {
             assertThat(AssetModel.OK).as("seed %d: %s", seed, order).isEqualTo(expected);
-            overlay.changed().forEach(entry -> stored.compute(entry.stateKey(), (_, _) -> entry.isEmpty() ? null : entry));
+            overlay.changed()
+                    .forEach(entry -> stored.compute(entry.stateKey(), (_, _) -> entry.isEmpty() ? null : entry));
             order.steps().forEach(step -> reached.add(step.kind()));
             model = after;
         }
@@ -130,28 +157,44 @@ class AssetModelTest {
         AssetState real = state.asset(definition(asset).id()).orElseThrow();
         AssetTotals totals = AssetCalendar.at(nowMillis, real, state);
         long inLots = stored.values().stream()
-                .mapToLong(entry -> entry instanceof Lot lot && lot.stateKey().asset().equals(real.id())
-                        && lot.stateKey().lastDay().number() >= model.today(asset) ? lot.amount() : 0)
+                .mapToLong(entry -> entry instanceof Lot lot
+                                && lot.stateKey().asset().equals(real.id())
+                                && lot.stateKey().lastDay().number() >= model.today(asset)
+                        ? lot.amount()
+                        : 0)
                 .sum();
 
         assertThat(numbers(totals)).as("seed %d", seed).isEqualTo(model.totals(asset, AssetModel.NEVER));
-        assertThat(totals.outstanding()).as("seed %d", seed).isEqualTo(inLots).isEqualTo(model.outstanding(asset).longValueExact());
+        assertThat(totals.outstanding())
+                .as("seed %d", seed)
+                .isEqualTo(inLots)
+                .isEqualTo(model.outstanding(asset).longValueExact());
     }
 
     private void compareState() {
         List<StateEntry> expected = new ArrayList<>();
-        Stream.of(model.live, model.expired).forEach(lots -> lots.forEach((pocket, amount) -> expected.add(new Lot(
-                new LotKey(KEYS.get(pocket.holder()), definition(pocket.asset()).id(), day(pocket.lastDay())), amount.longValueExact()))));
+        Stream.of(model.live, model.expired)
+                .forEach(lots -> lots.forEach((pocket, amount) -> expected.add(new Lot(
+                        new LotKey(
+                                KEYS.get(pocket.holder()),
+                                definition(pocket.asset()).id(),
+                                day(pocket.lastDay())),
+                        amount.longValueExact()))));
         for (int account = 0; account < KEYS.size(); account++) {
             PublicKey key = KEYS.get(account);
-            expected.add(new AccountState(key, Amount.ofMon(model.coins.getOrDefault(account, 0L)), model.nonces.getOrDefault(account, 0L)));
+            expected.add(new AccountState(
+                    key, Amount.ofMon(model.coins.getOrDefault(account, 0L)), model.nonces.getOrDefault(account, 0L)));
             for (Asset asset : model.issuers.keySet()) {
-                expected.add(new Standing(new StandingKey(key, definition(asset).id()), model.is("member", account, asset), model.is("frozen", account, asset)));
+                expected.add(new Standing(
+                        new StandingKey(key, definition(asset).id()),
+                        model.is("member", account, asset),
+                        model.is("frozen", account, asset)));
             }
         }
         expected.removeIf(StateEntry::isEmpty);
 
-        assertThat(stored.values()).as("seed %d", seed)
+        assertThat(stored.values())
+                .as("seed %d", seed)
                 .filteredOn(entry -> entry instanceof Lot || entry instanceof Standing || entry instanceof AccountState)
                 .containsExactlyInAnyOrderElementsOf(expected);
         model.issuers.keySet().forEach(this::compareTotals);
@@ -163,7 +206,10 @@ class AssetModelTest {
             KnownAccountKey key = new KnownAccountKey(KEYS.get(issuer));
             stored.put(key, new KnownAccount(key, true));
         });
-        List<HashedEntry> entries = stored.values().stream().filter(HashedEntry.class::isInstance).map(HashedEntry.class::cast).toList();
+        List<HashedEntry> entries = stored.values().stream()
+                .filter(HashedEntry.class::isInstance)
+                .map(HashedEntry.class::cast)
+                .toList();
 
         Genesis copy = AssetVectors.genesisAt(nowMillis).withState(List.of(), entries);
 
@@ -171,7 +217,11 @@ class AssetModelTest {
     }
 
     private static AssetTransaction transaction(Order order) {
-        return AssetBody.of(1, KEYS.get(order.sender()), order.nonce(), order.steps().stream().map(AssetModelTest::operation).toList())
+        return AssetBody.of(
+                        1,
+                        KEYS.get(order.sender()),
+                        order.nonce(),
+                        order.steps().stream().map(AssetModelTest::operation).toList())
                 .withFee(Amount.ofMon(order.fee()))
                 .withSignature(Signature.of(new byte[Signature.LENGTH], 0));
     }
@@ -181,7 +231,8 @@ class AssetModelTest {
         PublicKey holder = KEYS.get(step.holder());
         PublicKey recipient = KEYS.get(step.recipient());
         Day day = day(step.day());
-        long[] totals = step.totals().stream().mapToLong(BigInteger::longValueExact).toArray();
+        long[] totals =
+                step.totals().stream().mapToLong(BigInteger::longValueExact).toArray();
         OperationKind kind = OperationKind.ofCode(step.kind()).orElseThrow();
         return switch (kind) {
             case DEFINE -> new Define(definition(step.asset()), "");
@@ -203,7 +254,8 @@ class AssetModelTest {
             case MEMBERS_ONLY -> asset.membersOnly();
             case CONTROLLABLE -> asset.controllable();
         });
-        return new AssetDefinition(KEYS.get(asset.creator()), asset.symbol(), "name", 0, asset.offsetMinutes(), asset.cap(), flags);
+        return new AssetDefinition(
+                KEYS.get(asset.creator()), asset.symbol(), "name", 0, asset.offsetMinutes(), asset.cap(), flags);
     }
 
     private static Day day(long number) {
@@ -211,6 +263,8 @@ class AssetModelTest {
     }
 
     private static List<BigInteger> numbers(AssetTotals totals) {
-        return LongStream.of(totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding()).mapToObj(BigInteger::valueOf).toList();
+        return LongStream.of(totals.issued(), totals.redeemed(), totals.expired(), totals.outstanding())
+                .mapToObj(BigInteger::valueOf)
+                .toList();
     }
 }

@@ -1,20 +1,30 @@
 package dev.rensa.protocol.execution;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.rensa.protocol.execution.AssetModel.Asset;
 import dev.rensa.protocol.execution.AssetModel.Order;
 import dev.rensa.protocol.execution.AssetModel.Pocket;
 import dev.rensa.protocol.execution.AssetModel.Step;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Random;
 
 /** Draws transactions that are mostly valid, and otherwise just beyond a limit. */
 record RandomOrders(Random random) {
     static final int ACCOUNTS = 6;
     static final List<String> KINDS = List.of(
-            "define", "issue", "transfer", "redeem", "admit", "freeze", "unfreeze", "reclaim", "hand-over", "clear", "certify");
+            "define",
+            "issue",
+            "transfer",
+            "redeem",
+            "admit",
+            "freeze",
+            "unfreeze",
+            "reclaim",
+            "hand-over",
+            "clear",
+            "certify");
 
     private static final long DAY_MILLIS = 86_400_000;
     private static final List<Integer> OFFSETS = List.of(0, 540, -720, 840, -210);
@@ -35,15 +45,22 @@ record RandomOrders(Random random) {
         Asset asset = model.issuers.isEmpty() || oneIn(15) ? newAsset() : oneOf(model.issuers.keySet());
         boolean isNew = !model.issuers.containsKey(asset);
         Pocket lot = pocketOf(asset, model.live.keySet(), model);
-        int sender = oneIn(8) ? account() : oneIn(3) && !isNew ? lot.holder() : model.issuers.getOrDefault(asset, asset.creator());
+        int sender = oneIn(8)
+                ? account()
+                : oneIn(3) && !isNew ? lot.holder() : model.issuers.getOrDefault(asset, asset.creator());
         List<Step> steps = new ArrayList<>();
         if (isNew && !oneIn(6)) {
             steps.add(new Step("define", asset, 0, 0, 0, 0, List.of()));
         }
         for (int left = oneOf(List.of(0, 1, 1, 1, 1, 2, 3)); left > 0; left--) {
             boolean isHolder = sender == lot.holder() && !oneIn(3);
-            String kind = isHolder ? oneOf(List.of("transfer", "redeem")) : oneIn(2) ? oneOf(KINDS) : oneOf(List.of("issue", "issue", "admit"));
-            steps.add(step(kind, oneIn(10) && !isNew ? pocketOf(oneOf(model.issuers.keySet()), model.live.keySet(), model) : lot, model));
+            String kind = isHolder
+                    ? oneOf(List.of("transfer", "redeem"))
+                    : oneIn(2) ? oneOf(KINDS) : oneOf(List.of("issue", "issue", "admit"));
+            steps.add(step(
+                    kind,
+                    oneIn(10) && !isNew ? pocketOf(oneOf(model.issuers.keySet()), model.live.keySet(), model) : lot,
+                    model));
         }
         long nonce = model.nonces.getOrDefault(sender, 0L) + (oneIn(20) ? oneOf(List.of(-1, 1)) : 0);
         long fee = isNew || oneIn(10) ? AssetModel.COIN - (oneIn(6) ? 1 : 0) : 0;
@@ -60,13 +77,16 @@ record RandomOrders(Random random) {
             default -> named.lastDay();
         };
         long held = model.live.getOrDefault(named, BigInteger.ONE).longValueExact();
-        long amount = kind.equals("issue") ? issueOf(asset, model) : oneIn(2) ? random.nextLong(held) + 1 : held + random.nextInt(2);
+        long amount = kind.equals("issue")
+                ? issueOf(asset, model)
+                : oneIn(2) ? random.nextLong(held) + 1 : held + random.nextInt(2);
         List<BigInteger> totals = new ArrayList<>(model.totals(asset, day));
         if (oneIn(3)) {
             int wrong = random.nextInt(totals.size());
             totals.set(wrong, totals.get(wrong).flipBit(0));
         }
-        return new Step(kind, asset, oneIn(3) ? account() : named.holder(), account(), day, Math.max(1, amount), totals);
+        return new Step(
+                kind, asset, oneIn(3) ? account() : named.holder(), account(), day, Math.max(1, amount), totals);
     }
 
     private long issueOf(Asset asset, AssetModel model) {
@@ -74,19 +94,27 @@ record RandomOrders(Random random) {
             return random.nextInt(1, 300);
         }
         long room = asset.cap() == 0
-                ? Long.MAX_VALUE - model.totals(asset, AssetModel.NEVER).getFirst().longValueExact()
+                ? Long.MAX_VALUE
+                        - model.totals(asset, AssetModel.NEVER).getFirst().longValueExact()
                 : asset.cap() - model.outstanding(asset).longValueExact();
         return room + (asset.cap() == 0 && !oneIn(4) ? 1 : random.nextInt(2));
     }
 
     private Pocket pocketOf(Asset asset, Collection<Pocket> pockets, AssetModel model) {
-        List<Pocket> own = pockets.stream().filter(pocket -> pocket.asset().equals(asset)).toList();
+        List<Pocket> own =
+                pockets.stream().filter(pocket -> pocket.asset().equals(asset)).toList();
         return own.isEmpty() ? new Pocket(account(), asset, model.today(asset) - random.nextInt(2)) : oneOf(own);
     }
 
     private Asset newAsset() {
-        return new Asset(random.nextInt(3), oneOf(List.of("POINT", "GIFT", "A1", "B2", "MON", "RNS")), oneOf(OFFSETS),
-                oneIn(2) ? 0 : 1_000, !oneIn(3), oneIn(3), !oneIn(3));
+        return new Asset(
+                random.nextInt(3),
+                oneOf(List.of("POINT", "GIFT", "A1", "B2", "MON", "RNS")),
+                oneOf(OFFSETS),
+                oneIn(2) ? 0 : 1_000,
+                !oneIn(3),
+                oneIn(3),
+                !oneIn(3));
     }
 
     private int account() {

@@ -1,16 +1,17 @@
 package dev.rensa.protocol.genesis;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.AssetVectors;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.CalendarSum;
 import dev.rensa.protocol.state.HashedEntry;
-import java.util.List;
 import dev.rensa.protocol.state.Lot;
-import dev.rensa.protocol.crypto.PublicKey;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import dev.rensa.protocol.AssetVectors;
 
 class GenesisAssetsTest {
     private static final String DOCUMENT = AssetVectors.text("copy-genesis");
@@ -18,10 +19,13 @@ class GenesisAssetsTest {
 
     @Test
     void shouldKeepTheFrozenEntriesInTheOrderOfTheirKeys() {
-        Genesis reversed = COPY.withState(COPY.allocations(), COPY.assetEntries().reversed());
+        Genesis reversed =
+                COPY.withState(COPY.allocations(), COPY.assetEntries().reversed());
 
         assertThat(GenesisDocument.of(reversed).toJson()).isEqualTo(DOCUMENT);
-        assertThat(COPY.entries()).startsWith(COPY.allocations().getFirst().toState()).containsAll(COPY.assetEntries());
+        assertThat(COPY.entries())
+                .startsWith(COPY.allocations().getFirst().toState())
+                .containsAll(COPY.assetEntries());
     }
 
     @Test
@@ -35,7 +39,8 @@ class GenesisAssetsTest {
     void shouldRefuseAnyChangedAmountAndAnyRepeatedEntry() {
         for (HashedEntry entry : COPY.assetEntries()) {
             List<HashedEntry> changes = switch (entry) {
-                case Lot lot -> List.of(new Lot(lot.stateKey(), lot.amount() + 1), new Lot(lot.stateKey(), Long.MAX_VALUE));
+                case Lot lot ->
+                    List.of(new Lot(lot.stateKey(), lot.amount() + 1), new Lot(lot.stateKey(), Long.MAX_VALUE));
                 case CalendarSum sum -> List.of(sum.plus(1, 0, 0), sum.plus(0, 1, 0), sum.plus(0, 0, 1));
                 case AssetState asset -> List.of(asset.plus(1, 0), asset.plus(0, 1), asset.withIssuer(PublicKey.ZERO));
                 default -> List.of(entry.stateKey().absent());
@@ -47,13 +52,15 @@ class GenesisAssetsTest {
 
     @Test
     void shouldRefuseAssetsThatContradictTheOtherFields() {
-        assertThatThrownBy(() -> AssetVectors.genesisAt(COPY.timestampMillis() - 2 * 86_400_000L).withState(List.of(), COPY.assetEntries()))
+        assertThatThrownBy(() -> AssetVectors.genesisAt(COPY.timestampMillis() - 2 * 86_400_000L)
+                        .withState(List.of(), COPY.assetEntries()))
                 .hasMessageContaining("GIFT was issued or redeemed after `timestampMillis`");
         assertThatThrownBy(() -> GenesisDocument.parse(DOCUMENT.replace("EXC", "Point")))
                 .hasMessageContaining("POINT has the symbol of the coin");
         assertThatThrownBy(() -> GenesisDocument.parse(DOCUMENT.replace("\"rules\" : 2", "\"rules\" : 1")))
                 .hasMessageMatching("line \\d+: `assetEntries` need a quorum network with `rules` 2");
-        assertThatThrownBy(() -> GenesisDocument.parse(DOCUMENT.replace("\"assetEntries\" : [", "\"assetEntries\" : [\"00\",")))
+        assertThatThrownBy(() ->
+                        GenesisDocument.parse(DOCUMENT.replace("\"assetEntries\" : [", "\"assetEntries\" : [\"00\",")))
                 .isInstanceOf(InvalidGenesisException.class)
                 .hasMessageContaining("`assetEntries[0]`");
     }

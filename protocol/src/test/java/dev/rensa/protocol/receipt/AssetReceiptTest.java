@@ -1,22 +1,23 @@
 package dev.rensa.protocol.receipt;
 
-import dev.rensa.protocol.transaction.AssetBody;
-import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.asset.AssetTotals;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.List;
-import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.Signature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.AssetVectors;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Signature;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.rensa.protocol.AssetVectors;
 
 class AssetReceiptTest {
     private static final Genesis GENESIS = AssetVectors.genesis("genesis");
@@ -36,7 +37,8 @@ class AssetReceiptTest {
 
     @Test
     void shouldHaveAFrozenExampleOfEveryOperation() throws InvalidReceiptException {
-        AssetTransaction all = (AssetTransaction) AssetVectors.receipt("all-operations").transaction();
+        AssetTransaction all =
+                (AssetTransaction) AssetVectors.receipt("all-operations").transaction();
 
         assertThat(all.operations()).extracting(AssetOperation::kind).contains(OperationKind.values());
     }
@@ -69,13 +71,16 @@ class AssetReceiptTest {
                 new AssetOperation.Certify(other, new Day(15), AssetTotals.ZERO, ""),
                 new AssetOperation.Certify(AssetId.ZERO, new Day(10), AssetTotals.of(50, 10, 2), ""),
                 new AssetOperation.Certify(AssetId.ZERO, new Day(20), AssetTotals.of(90, 30, 7), ""));
-        AssetTransaction transaction = AssetBody.of(1, PublicKey.ZERO, 0, operations).withSignature(Signature.of(new byte[64], 0));
+        AssetTransaction transaction =
+                AssetBody.of(1, PublicKey.ZERO, 0, operations).withSignature(Signature.of(new byte[64], 0));
 
         assertThat(CertifiedPeriod.of(transaction))
                 .containsExactly(new CertifiedPeriod(AssetId.ZERO, new Day(11), new Day(20), 38, 40, 20, 5, 53));
     }
 
     private static void assertRefused(String json, String why) {
-        assertThatThrownBy(() -> Receipt.parse(json).verify(GENESIS)).isInstanceOf(InvalidReceiptException.class).hasMessageContaining(why);
+        assertThatThrownBy(() -> Receipt.parse(json).verify(GENESIS))
+                .isInstanceOf(InvalidReceiptException.class)
+                .hasMessageContaining(why);
     }
 }

@@ -1,30 +1,42 @@
 package dev.rensa.protocol.transaction;
 
-import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.asset.AssetId;
-import java.math.BigDecimal;
-import dev.rensa.protocol.asset.Day;
-import java.util.List;
-import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.util.Set;
-import dev.rensa.protocol.crypto.Signature;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Signature;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Collections;
 
 /** R-A1 and R-A2: what is refused without a state. */
 class AssetFormTest {
     private static final Signature SIGNATURE = Signature.of(new byte[Signature.LENGTH], 0);
 
     @ParameterizedTest
-    @CsvSource({"point,n,0,0", "1UP,n,0,0", "ABCDEFGHIJKLM,n,0,0", "A,'',0,0", "A,'a\tb',0,0", "A,n,9,0", "A,n,0,841", "A,n,0,-721"})
+    @CsvSource({
+        "point,n,0,0",
+        "1UP,n,0,0",
+        "ABCDEFGHIJKLM,n,0,0",
+        "A,'',0,0",
+        "A,'a\tb',0,0",
+        "A,n,9,0",
+        "A,n,0,841",
+        "A,n,0,-721"
+    })
     void shouldRefuseADefinitionOutOfBounds(String symbol, String name, int decimals, int offset) {
-        assertRefused(() -> new AssetDefinition(PublicKey.ZERO, symbol, name, decimals, offset, 0, Set.of()), "invalid-definition");
+        assertRefused(
+                () -> new AssetDefinition(PublicKey.ZERO, symbol, name, decimals, offset, 0, Set.of()),
+                "invalid-definition");
     }
 
     @Test
@@ -41,7 +53,8 @@ class AssetFormTest {
     @Test
     void shouldHoldAHundredOfTheLargestOperationsAndNoMore() {
         AssetOperation largest = new AssetOperation.Define(
-                new AssetDefinition(PublicKey.ZERO, "ABCDEFGHIJKL", "n".repeat(100), 8, -720, 1, Set.of()), "m".repeat(256));
+                new AssetDefinition(PublicKey.ZERO, "ABCDEFGHIJKL", "n".repeat(100), 8, -720, 1, Set.of()),
+                "m".repeat(256));
 
         AssetTransaction full = body(Collections.nCopies(100, largest)).withSignature(SIGNATURE);
 
@@ -65,7 +78,9 @@ class AssetFormTest {
     }
 
     private static void assertRefused(Supplier<?> step, String reason) {
-        assertThatThrownBy(step::get).isInstanceOfSatisfying(
-                MalformedException.class, e -> assertThat(e.rejection().toString()).startsWith(reason));
+        assertThatThrownBy(step::get)
+                .isInstanceOfSatisfying(
+                        MalformedException.class,
+                        e -> assertThat(e.rejection().toString()).startsWith(reason));
     }
 }

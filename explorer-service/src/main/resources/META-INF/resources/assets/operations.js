@@ -1,0 +1,82 @@
+// Reads definitions of assets and operations on them (docs/protocol-assets.md). Validators have checked their bounds.
+import { Reader, toHex } from "./bytes.js";
+import { taggedHash } from "./libraries/noble.min.js";
+
+const never = 2 ** 31 - 1;
+const flagBits = { transferable: 1, membersOnly: 2, controllable: 4 };
+
+/** The kinds in the order of their numbers, each with its fields between the asset's id and the memo. */
+const kinds = [
+  ["define"],
+  ["issue", "recipient", "lastDay", "amount"],
+  ["transfer", "recipient", "lastDay", "amount"],
+  ["redeem", "shop", "lastDay", "amount"],
+  ["admit", "holder"],
+  ["freeze", "holder"],
+  ["unfreeze", "holder"],
+  ["reclaim", "holder", "recipient", "lastDay", "amount"],
+  ["hand-over", "issuer"],
+  ["clear", "holder", "lastDay"],
+  ["certify", "day", "issued", "redeemed", "expired", "outstanding"],
+];
+
+/** A day is its number since 1970, and Infinity for a lot that never expires. */
+function readField(name, reader) {
+  if (["recipient", "shop", "holder", "issuer"].includes(name)) {
+    return reader.take(32);
+  }
+  if (name === "day" || name === "lastDay") {
+    const day = Number(reader.number(4));
+    return day === never ? Infinity : day;
+  }
+  return reader.number(8);
+}
+
+export function readDefinition(reader) {
+  const start = reader.at;
+  reader.take(32);
+  const [symbol, name, decimals] = [reader.text(), reader.text(), Number(reader.number(1))];
+  const utcOffsetMinutes = Number(BigInt.asIntN(16, reader.number(2)));
+  const [cap, bits] = [reader.number(8), Number(reader.number(1))];
+  const flags = Object.keys(flagBits).filter((flag) => bits & flagBits[flag]);
+  const id = toHex(taggedHash("rensa/asset", reader.bytes.slice(start, reader.at)));
+  return { id, symbol, name, decimals, utcOffsetMinutes, cap, flags };
+}
+
+export function readOperations(bytes) {
+  const reader = new Reader(bytes);
+  const operations = [];
+  while (reader.at < bytes.length) {
+    const [kind, ...names] = kinds[Number(reader.number(1)) - 1];
+    const asset = kind === "define" ? readDefinition(reader).id : reader.hex(32);
+    const fields = Object.fromEntries(names.map((name) => [name, readField(name, reader)]));
+    operations.push({ kind, asset, ...fields, memo: reader.text() });
+  }
+  return operations;
+}
+
+/** The ids of the assets that operations name, in the order of their first mention. */
+export function assetsOf(operations) {
+  return [...new Set(operations.map(({ asset }) => asset))];
+}
+
+function between(before, after) {
+  return {
+    asset: after.asset,
+    first: before.day + 1,
+    last: after.day,
+    opening: before.outstanding,
+    issued: after.issued - before.issued,
+    redeemed: after.redeemed - before.redeemed,
+    expired: after.expired - before.expired,
+    closing: after.outstanding,
+  };
+}
+
+/** For each asset, the statements of the periods between its certified days. */
+export function periodsOf(operations) {
+  return assetsOf(operations).flatMap((id) => {
+    const days = operations.filter(({ kind, asset }) => kind === "certify" && asset === id).sort((a, b) => a.day - b.day);
+    return days.flatMap((after, i) => (i > 0 && days[i - 1].day < after.day ? [between(days[i - 1], after)] : []));
+  });
+}
