@@ -1,5 +1,7 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.chain.AdjustedClock;
+import dev.rensa.protocol.block.RulesVersion;
 import static dev.rensa.node.simulation.ScriptedValidator.incomplete;
 import static dev.rensa.node.simulation.ScriptedValidator.statement;
 import static dev.rensa.node.simulation.ScriptedValidator.whole;
@@ -32,7 +34,7 @@ import java.util.Set;
  */
 final class MaliciousValidator {
     private static final long TICK_MILLIS = 25;
-    private static final long CLOCK_LIMIT_MILLIS = 600_000;
+    private static final long RULES_1_LIMIT_MILLIS = 600_000;
     private static final BlockHash NO_BLOCK = BlockHash.fromHex("77".repeat(32));
 
     private final World world;
@@ -67,7 +69,9 @@ final class MaliciousValidator {
         /** It is present for some nodes only, and shows each other proposals, votes and certificates. */
         DIVIDING,
         /** It sends forgeries and floods. */
-        FORGING
+        FORGING,
+/** It is armed for each leader, and withdraws that for the voters. */
+WAVERING
     }
 
     MaliciousValidator(World world, PrivateKey key, Random random) {
@@ -110,6 +114,7 @@ final class MaliciousValidator {
             claimPosition(nodes);
         }
         nodes.forEach(script::tell);
+if (mood == Mood.WAVERING && ticks % 4 == 0) { waver(nodes); }
         if (mood != Mood.SKIPPING) {
             nodes.stream().filter(this::waitsForProposal).findFirst().ifPresent(on -> {
                 proposedSlot = on.slot();
@@ -127,7 +132,19 @@ final class MaliciousValidator {
         votes.computeIfAbsent(vote.statement(), _ -> new LinkedHashMap<>()).put(vote.validator(), vote);
     }
 
-    /** A low position lets a validator without a history vote early. It also shows that this one is present. */
+    /** Tells all nodes that it is armed. */
+void arm() { Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0)); world.nodes().forEach(node -> script.tell(node, armed)); }
+
+private void waver(List<SimulatedNode> nodes) {
+Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
+Message withdrawn = ConsensusMessages.armed(script.signal(0, 0));
+for (SimulatedNode node : nodes) {
+boolean leads = node.epoch().validators().leader(node.slot()).equals(node.key().key());
+script.tell(node, leads ? armed : withdrawn);
+}
+}
+
+/** A low position lets a validator without a history vote early. It also shows that this one is present. */
     private void claimPosition(List<SimulatedNode> nodes) {
         for (SimulatedNode node : audience) {
             long slot = mood == Mood.FORGING ? random.nextLong(Long.MAX_VALUE) : 0;
@@ -151,6 +168,10 @@ final class MaliciousValidator {
             return;
         }
         Block block = anyBlock(on, slot);
+if (on.rules() == RulesVersion.COIN && random.nextInt(4) == 0) {
+arm();
+block = ScriptedValidator.under(RulesVersion.ASSETS, block);
+}
         Block twin = script.block(on, new Proposal(slot, false), 1, List.of());
         for (SimulatedNode node : nodes) {
             int choice = mood == Mood.HOARDING ? -1 : random.nextInt(node.equals(victim) ? 6 : 40);
@@ -166,9 +187,10 @@ final class MaliciousValidator {
     private Block anyBlock(SimulatedNode on, long slot) {
         Proposal proposal = new Proposal(slot, false);
         Transaction payment = script.payment(on, Amount.ofMon(1));
-        if (mood != Mood.FORGING) {
+        long limit = on.rules() == RulesVersion.COIN ? RULES_1_LIMIT_MILLIS : AdjustedClock.WINDOW_MILLIS;
+if (mood != Mood.FORGING) {
             boolean isAtTheLimit = mood == Mood.DIVIDING && random.nextBoolean();
-            long ahead = isAtTheLimit ? CLOCK_LIMIT_MILLIS + victim.skewMillis() + 150 : 0;
+            long ahead = isAtTheLimit ? limit + victim.skewMillis() + 150 : 0;
             return script.block(on, proposal, ahead, List.of(payment));
         }
         return switch (random.nextInt(5)) {
@@ -176,7 +198,7 @@ final class MaliciousValidator {
             case 1 -> script.block(on, proposal, 0, List.of(script.payment(on, Amount.ofCoins(1_000_000))));
             case 2 -> script.block(on, new Proposal(slot, true), 0, List.of());
             case 3 -> script.block(on, new Proposal(random.nextLong(slot + 5), false), 0, List.of());
-            default -> script.block(on, proposal, 2 * CLOCK_LIMIT_MILLIS, List.of());
+            default -> script.block(on, proposal, 2 * limit, List.of());
         };
     }
 

@@ -1,5 +1,8 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.chain.AdjustedClock;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.simulation.MaliciousValidator.Mood;
@@ -25,7 +28,7 @@ class MaliciousValidatorSimulationTest {
     void shouldNeitherForkNorStall() {
         Seeds.play(
                 40,
-                seed -> World.ofValidators(seed, SIZES.get(Math.floorMod(seed, SIZES.size()))),
+                seed -> World.withRulesPlan(seed, SIZES.get(Math.floorMod(seed, SIZES.size()))),
                 (world, random) -> new Story(world, random).play());
     }
 
@@ -43,31 +46,54 @@ class MaliciousValidatorSimulationTest {
             Validators validators =
                     world.money().genesis().quorum().orElseThrow().validators();
             world.network().mesh().start();
-            world.addNodes(validators.size() - validators.tolerated()).transferEvery(700);
+            world.addNodes(validators.size() - validators.tolerated()).transferEvery(900).payPointsEvery(2_000);
             for (int index = world.nodes().size(); index < validators.size(); index++) {
                 malicious.add(new MaliciousValidator(world, SimulatedNode.keyOf(index), random));
             }
-            world.awaitFinalBlocks(2);
+            world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1_000);
+world.awaitFinalBlocks(2);
             for (int attack = 0; attack < ATTACKS; attack++) {
                 if (validators.size() == 5 && attack == 1) {
                     // Four validators tolerate as much as five. A removed malicious validator goes on with its key.
                     world.vote(SimulatedNode.keyOf(random.nextInt(3, 5)).publicKey(), false);
                 }
-                switch (random.nextInt(8)) {
+                switch (random.nextInt(9)) {
                     case 0, 1, 2, 3 -> divide();
                     case 4, 5, 6 -> outvote();
-                    default -> forge();
+                    case 7 -> waver();
+default -> forge();
                 }
                 become(Mood.SILENT);
                 world.audit().check(world.honest());
-                world.awaitFinalBlocks(2);
-            }
-            world.settle();
+                world.awaitFinalBlocks(2); checkTime(); }
+switchAtLast();
+world.settle();
             world.checkEverything();
             assertThat(world.accused()).allMatch(world.audit()::isMalicious);
         }
 
-        /** Lies in one slot, which a power failure may end. */
+        /** Blocks go on although leaders are misled about the switch. */
+private void waver() {
+become(Mood.WAVERING);
+world.awaitFinalBlocks(4);
+}
+
+/** The clocks of the honest validators are at most 2 s wrong. */
+private void checkTime() {
+BlockHeader head = world.nodes().getFirst().chain().head().header();
+if (head.version() >= RulesVersion.ASSETS) {
+assertThat(head.timestampMillis() - world.schedule().nowMillis()).isLessThan(AdjustedClock.WINDOW_MILLIS + 2_100);
+}
+}
+
+/** A lost disk has forgotten its arming. */
+private void switchAtLast() {
+world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1);
+malicious.forEach(MaliciousValidator::arm);
+world.rulesPlan().check(world);
+}
+
+/** Lies in one slot, which a power failure may end. */
         private void divide() {
             MaliciousValidator leader = any(malicious);
             become(Mood.SILENT);

@@ -1,5 +1,6 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.PeerAddress;
@@ -30,7 +31,8 @@ final class Observer {
     private final Map<TransactionId, Long> firstSeenMillis = new HashMap<>();
     private final Map<BlockHash, Long> minedMillis = new HashMap<>();
     private final Set<TransactionId> refusedWithReason = new HashSet<>();
-    private final Set<TransactionId> diedWithHolder = new HashSet<>();
+    private final Set<RejectionReason> evictions = new HashSet<>();
+private final Set<TransactionId> diedWithHolder = new HashSet<>();
     private final Set<SimulatedNode> exchangers = new LinkedHashSet<>();
 
     private final Map<TransactionId, Set<SimulatedNode>> seenBy = new HashMap<>();
@@ -113,7 +115,10 @@ final class Observer {
         }
     }
 
-    void evicted(Transaction transaction) {
+    Set<RejectionReason> evictions() { return evictions; }
+
+void evicted(Transaction transaction, RejectionReason reason) {
+evictions.add(reason);
         refusedWithReason.add(transaction.id());
     }
 
@@ -142,8 +147,9 @@ final class Observer {
         mostWork.put(node, work);
     }
 
-    /** No coin is made or lost. */
-    private void checkSupply(SimulatedNode node) {
+    /** No coin or point is made or lost. */
+private void checkSupply(SimulatedNode node) {
+PointsTraffic.checkTotals(node);
         Amount sum = Amount.ZERO;
         for (PublicKey key : Money.everyone(world.nodes().size())) {
             sum = sum.plus(node.chain().account(key).balance());

@@ -1,5 +1,8 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.BlockHash;
@@ -25,7 +28,7 @@ class QuorumFaultsSimulationTest {
     void shouldKeepOneLedgerUnderAllFaultsAtOnce() {
         Seeds.play(
                 200,
-                seed -> World.ofValidators(seed, SIZES.get(Math.floorMod(seed, SIZES.size()))),
+                seed -> World.withRulesPlan(seed, SIZES.get(Math.floorMod(seed, SIZES.size()))),
                 (world, random) -> {
                     world.network()
                             .mesh()
@@ -38,14 +41,17 @@ class QuorumFaultsSimulationTest {
                         world.vote(SimulatedNode.keyOf(4).publicKey(), false);
                     }
 
-                    world.transferEvery(500)
-                            .crashEvery(6_000)
+                    // Midnight of the points then falls into the faults.
+world.nodes().forEach(node -> node.setClock(node.skewMillis() + 22_000));
+world.rulesPlan().arm(world, world.nodes().get(2), random, 8_000);
+world.transferEvery(600).payPointsEvery(1_000).crashEvery(6_000)
                             .breakConnectionsEvery(3_000)
                             .partitionEvery(12_000, 4_000)
                             .runFor(25_000);
 
                     // Malicious validators go on. Each may use up the longest timeout in its slot.
                     assertThat(world.nextFinalMillis()).isLessThan(10_000L + 5_000L * malicious.size());
+world.rulesPlan().check(world);
                     world.settle();
                     world.checkEverything();
                     assertThat(malicious).containsAll(world.accused());
@@ -53,7 +59,20 @@ class QuorumFaultsSimulationTest {
     }
 
     @Test
-    void shouldGoOnAfterAllValidatorsCrashAtTheSameWrite() {
+    void shouldLeaveOutPaymentsThatAFreezeOvertakes() {
+World world = World.ofValidators(1, 4, RulesVersion.ASSETS);
+world.network().mesh().start();
+world.addNodes(4).payPointsEvery(500).runFor(50_000);
+world.settle();
+
+// The network fails a run in which an honest leader is blamed for its proposal.
+world.checkEverything();
+assertThat(world.observer().evictions()).contains(RejectionReason.ACCOUNT_FROZEN, RejectionReason.LAST_DAY_PASSED);
+assertThat(PointsTraffic.included(world.nodes().getFirst().chain())).contains(OperationKind.TRANSFER, OperationKind.REDEEM, OperationKind.FREEZE, OperationKind.RECLAIM);
+}
+
+@Test
+void shouldGoOnAfterAllValidatorsCrashAtTheSameWrite() {
         for (int validators : List.of(1, 4)) {
             Seeds.playValidators(validators, (world, random) -> {
                 world.network().mesh().start();

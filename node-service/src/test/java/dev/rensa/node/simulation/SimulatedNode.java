@@ -1,5 +1,6 @@
 package dev.rensa.node.simulation;
 
+import dev.rensa.node.mempool.SenderView;
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.FaultyStorage;
@@ -167,7 +168,7 @@ final class SimulatedNode implements NodeListener {
             trusted.ifPresent(this::trust);
             InstantSource clock = () -> Instant.ofEpochMilli(world.schedule().nowMillis() + skewMillis);
             ledgerClock = new AdjustedClock(chain, clock);
-            mempool = new Mempool(chain, MempoolLimits.DEFAULT, this);
+            mempool = new Mempool(chain, ledgerClock, MempoolLimits.DEFAULT, this);
             int thisLife = life;
             Timers timers = (delay, task) -> world.schedule().after(delay, () -> {
                 if (up && life == thisLife) {
@@ -282,7 +283,11 @@ final class SimulatedNode implements NodeListener {
         return ledgerClock;
     }
 
-    RulesSwitch rulesSwitch() {
+    long nextNonceOf(PublicKey sender) {
+return mempool.sender(sender).map(SenderView::pendingNextNonce).orElse(chain.account(sender).nextNonce());
+}
+
+RulesSwitch rulesSwitch() {
         return quorum.orElseThrow().rules();
     }
 
@@ -623,7 +628,7 @@ final class SimulatedNode implements NodeListener {
     @Override
     public void evicted(Transaction transaction, RejectionReason reason) {
         world.trace().add(this + " evicts " + Words.shorten(transaction.id()) + " " + reason);
-        world.observer().evicted(transaction);
+        world.observer().evicted(transaction, reason);
     }
 
     @Override

@@ -56,6 +56,7 @@ final class World {
     private long maxBackgroundMillis = 20;
     private boolean busy = true;
     private boolean pinned;
+private final long seed;
     private boolean hasLabClocks;
     private boolean marksFirstStarts = true;
     private long blocksMined;
@@ -81,7 +82,10 @@ final class World {
         return ofValidators(seed, count, RulesVersion.COIN);
     }
 
-    /** The same with the rules of its genesis. */
+    /** The same with the genesis that the {@link RulesPlan} of the seed needs. */
+static World withRulesPlan(long seed, int count) { return ofValidators(seed, count, RulesPlan.of(seed).genesisRules()); }
+
+/** The same with the rules of its genesis. */
     static World ofValidators(long seed, int count, int rules) {
         List<PublicKey> keys = IntStream.range(0, count)
                 .mapToObj(index -> SimulatedNode.keyOf(index).publicKey())
@@ -90,6 +94,7 @@ final class World {
     }
 
     private World(long seed, Money money) {
+this.seed = seed;
         this.money = money;
         this.random = new Random(seed);
         this.network = new Network(this, new Random(random.nextLong()));
@@ -137,7 +142,9 @@ final class World {
         return hasLabClocks;
     }
 
-    VoteAudit audit() {
+    RulesPlan rulesPlan() { return RulesPlan.of(seed); }
+
+VoteAudit audit() {
         return audit;
     }
 
@@ -184,18 +191,12 @@ final class World {
     /** Lets the operators of all validators vote for a change. A process that is down is told once it is back. */
     World vote(PublicKey key, boolean shouldBeValidator) {
         for (SimulatedNode node : nodes) {
-            tell(node, key, shouldBeValidator);
-        }
-        return this;
+            order(node, () -> node.quorum().orElseThrow().wish(key, shouldBeValidator)); } return this;
     }
 
-    private void tell(SimulatedNode node, PublicKey key, boolean shouldBeValidator) {
-        if (node.isUp()) {
-            node.run(() -> node.quorum().orElseThrow().wish(key, shouldBeValidator));
-        } else {
-            schedule.after(1_000, () -> tell(node, key, shouldBeValidator));
-        }
-    }
+    /** An operator repeats an administrative call until the node has survived it. */
+void order(SimulatedNode node, Runnable call) { if (node.isUp()) { node.run(call); }
+if (!node.isUp()) { schedule.after(1_000, () -> order(node, call)); } }
 
     /** The present validators, as the first node knows them. */
     List<PublicKey> validators() {
@@ -283,7 +284,14 @@ final class World {
         return this;
     }
 
-    /** Kills nodes, some of them in the middle of a commit, and lets them return. */
+    /** Lets points be issued, paid and frozen, at random nodes that have assets. */
+World payPointsEvery(long averageMillis) {
+PointsTraffic points = new PointsTraffic(this, random);
+repeat(averageMillis, () -> points.act(anyNode(), anyNode()));
+return this;
+}
+
+/** Kills nodes, some of them in the middle of a commit, and lets them return. */
     World crashEvery(long averageMillis) {
         repeat(averageMillis, () -> {
             SimulatedNode node = anyNode();
@@ -425,7 +433,8 @@ final class World {
         if (!node.chain().head().equals(expected.head())) {
             throw new AssertionError(node + " has another head than " + expected.head());
         }
-        for (PublicKey key : Money.everyone(nodes.size())) {
+        if (!PointsTraffic.entries(node.chain()).equals(PointsTraffic.entries(expected))) { throw new AssertionError(node + " has other points than " + PointsTraffic.entries(expected)); }
+for (PublicKey key : Money.everyone(nodes.size())) {
             AccountState account = node.chain().account(key);
             if (!account.equals(expected.account(key))) {
                 throw new AssertionError(node + " has " + account + " of " + key + ", not " + expected.account(key));
@@ -498,10 +507,7 @@ final class World {
         }
         PrivateKey from = Money.account(account);
         AccountState state = node.chain().account(from.publicKey());
-        long nonce = node.mempool()
-                .sender(from.publicKey())
-                .map(sender -> sender.pendingNextNonce())
-                .orElse(state.nextNonce());
+        long nonce = node.nextNonceOf(from.publicKey());
         if (random.nextInt(10) == 0) {
             nonce += random.nextInt(3);
         }
@@ -516,7 +522,7 @@ final class World {
         }
     }
 
-    private void submit(SimulatedNode node, Transaction transaction) {
+    void submit(SimulatedNode node, Transaction transaction) {
         if (node.isUp()) {
             node.run(() -> node.core().submit(List.of(transaction), admissions -> {
                 Admission admission = admissions.getFirst();
