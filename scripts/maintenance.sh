@@ -101,6 +101,9 @@ maintenance_restore() {
     [ -n "$(genesis_file)" ] || fail "$home holds no quorum network. Create it with ./rensa up --genesis FILE, then see docs/backup.md."
     [ -z "$(process_running)" ] || fail "The network is running. Stop it first: ./rensa down."
     say "Restoring the chain of node-1 …"
+    settings_load
+    RENSA_LAB_ENABLED=$(settings_lab)
+    export RENSA_LAB_ENABLED
     output=$(maintenance_run node-1 restore "$(maintenance_path "$1")") || exit
     printf '%s\n' "${output##*rensa.trusted-block=}" >"$(maintenance_restored_file)"
     say "$output"

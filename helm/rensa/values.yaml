@@ -79,6 +79,8 @@ node:
     existingSecret: ""
     # -- Whether each node has its own admin key in that Secret (`node-0.admin-key` and so on). A node without one refuses administrative calls
     ownAdminKeys: false
+    # -- Arms the validators for this version of the rules; 0 for none. The network switches when all are armed, and no rollback undoes that (docs/quorum.md)
+    armRules: 0
   # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
   allowedKeys: []
   persistence:

@@ -41,6 +41,14 @@ groups:
           summary: No block of {{ $labels.namespace }} becomes final
           description: Transactions wait, and the validators do not agree on a block. Usually too few of them run or reach each other.
           runbook: docs/operations.md, RensaNoFinalBlocks
+      - alert: RensaNodeTooOld
+        expr: max by (namespace, rensa, pod) (rensa_rules_needed) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.pod }} does not know rules {{ $value }}"
+          description: The network has switched to later rules. The node has stopped following, and only answers reads.
+          runbook: docs/operations.md, RensaNodeTooOld
       - alert: RensaValidatorSilent
         expr: max by (namespace, rensa, pod) (rensa_quorum_silent) == 1
         for: 5m

@@ -277,6 +277,10 @@ Takes (dict "root" $ "component" "wallet").
 {{- with .Values.node.validators }}{{ if .ownAdminKeys }}true{{ end }}{{ end }}
 {{- end }}
 
+{{- define "rensa.armRules" -}}
+{{- with .Values.node.validators }}{{ with .armRules }}{{ int . }}{{ end }}{{ end }}
+{{- end }}
+
 {{- define "rensa.backupClaim" -}}
 {{- with .Values.backup }}{{ .existingClaim }}{{ end }}
 {{- end }}

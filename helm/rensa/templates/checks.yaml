@@ -17,6 +17,9 @@
 {{- fail "node.admin.existingSecret is one admin key for all nodes, and node.validators.ownAdminKeys is one for each: choose one." }}
 {{- end }}
 {{- end }}
+{{- if and (include "rensa.armRules" .) (not (include "rensa.genesisConfigMap" .)) }}
+{{- fail "node.validators.armRules is only for quorum networks, and the development network mines: set it to 0." }}
+{{- end }}
 {{- if and $v.production (not (include "rensa.genesisConfigMap" .)) }}
 {{- fail "production=true refuses the development network, because its faucet key is public: set your own genesis in genesis.document or genesis.existingConfigMap (see docs/operations-node.md)." }}
 {{- end }}

@@ -101,6 +101,17 @@ class ChartQuorumTest {
                 .isEqualTo(block);
     }
 
+    @Test
+    void shouldArmTheValidatorsOnlyOnRequest() {
+        List<Manifest> armed = QUORUM.render("--set", "node.validators.armRules=2");
+
+        assertThat(Scenario.find(armed, "ConfigMap", "rensa-node")
+                        .at("/data/application.properties")
+                        .asText())
+                .contains("rensa.arm-rules=2");
+        assertThat(QUORUM.object("ConfigMap", "rensa-node").tree().toString()).doesNotContain("arm-rules");
+    }
+
     private static JsonNode named(JsonNode list, String name) {
         return elements(list)
                 .filter(element -> element.path("name").asText().equals(name))

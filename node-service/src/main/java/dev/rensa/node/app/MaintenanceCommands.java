@@ -233,6 +233,7 @@ final class MaintenanceCommands {
         NodeConfig config = settings.get();
         Optional<Genesis> expected = Optional.of(GenesisChoice.of(config));
         new ChainRestore(folder, expected, trustedBlock(), config.maxReorgDepth(), InstantSource.system(), progress)
+                .inLab(config.lab().enabled())
                 .restore(OpenedChain.directory(config));
         return DONE;
     }

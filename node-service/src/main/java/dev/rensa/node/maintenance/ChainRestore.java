@@ -31,6 +31,7 @@ public final class ChainRestore {
     private final int maxReorganisationDepth;
     private final InstantSource clock;
     private final ProgressBar progress;
+    private boolean isInLab;
 
     /**
      * Prepares the use of a backup.
@@ -51,6 +52,12 @@ public final class ChainRestore {
         this.maxReorganisationDepth = maxReorganisationDepth;
         this.clock = clock;
         this.progress = progress;
+    }
+
+    /** Accepts blocks that are dated ahead of the clock, because a lab may have moved the ledger's time. */
+    public ChainRestore inLab(boolean hasLab) {
+        isInLab = hasLab;
+        return this;
     }
 
     /**
@@ -104,10 +111,11 @@ public final class ChainRestore {
         }
         Instant now = clock.instant();
         TrustedBlock restored = TrustedBlock.restoredAt(built.headers().last(), now);
-        if (now.toEpochMilli() < built.headers().last().timestampMillis()
+        if ((!isInLab && now.toEpochMilli() < built.headers().last().timestampMillis())
                 || !TrustedBlock.isRestoreBetween(built.consensus().state().tipSlot(), restored.slot())) {
             throw new MaintenanceException("This machine's clock shows " + now + ", which is before the end of the"
-                    + " backup. A restore takes its slot from the clock. Correct the clock, or wait.");
+                    + " backup. A restore takes its slot from the clock. Correct the clock, or wait. If a lab has moved"
+                    + " the ledger clock, set rensa.lab.enabled.");
         }
         return restored;
     }

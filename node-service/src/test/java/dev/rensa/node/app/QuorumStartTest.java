@@ -9,6 +9,7 @@ import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.maintenance.FinalChain;
 import dev.rensa.node.quorum.finality.TrustedBlock;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
+import dev.rensa.protocol.genesis.Genesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,17 @@ class QuorumStartTest {
     private static final Instant NOW = Instant.ofEpochMilli(FinalChain.START_MILLIS);
 
     private final Chain mined = Chain.open(DevelopmentGenesis.get(), new InMemoryStorage(), 10);
+
+    @Test
+    void shouldArmOnlyAQuorumNetworkAndOnlyForKnownRules() {
+        Genesis quorum = new FinalChain("arming").chain().genesis();
+
+        assertThat(QuorumStart.armedRules(Optional.of(2), quorum)).isEqualTo(2);
+        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(3), quorum))
+                .hasMessageContaining("upgrade the node");
+        assertThatThrownBy(() -> QuorumStart.armedRules(Optional.of(2), mined.genesis()))
+                .hasMessageContaining("only for quorum networks");
+    }
 
     @Test
     void shouldCountTheMarkOfAFirstStartOnce(@TempDir Path directory) throws IOException {

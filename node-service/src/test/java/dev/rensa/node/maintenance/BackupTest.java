@@ -297,11 +297,14 @@ class BackupTest {
     }
 
     @Test
-    void shouldNotTakeASlotFromAClockThatIsBehind() {
+    void shouldTakeASlotFromAClockThatIsBehindOnlyInALab() {
         backUp(node.grow(3).source());
 
         assertRefused(() -> restorer(LATER.minusSeconds(3_599)).restore(store()), "clock");
         assertThat(store()).doesNotExist();
+
+        restorer(LATER.minusSeconds(3_599)).inLab(true).restore(store());
+        assertThat(store()).exists();
     }
 
     /** The node, with the answers that a test overrides. */

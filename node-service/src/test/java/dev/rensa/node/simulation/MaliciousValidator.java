@@ -1,15 +1,15 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.AdjustedClock;
-import dev.rensa.protocol.block.RulesVersion;
 import static dev.rensa.node.simulation.ScriptedValidator.incomplete;
 import static dev.rensa.node.simulation.ScriptedValidator.statement;
 import static dev.rensa.node.simulation.ScriptedValidator.whole;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.ConsensusMessages;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -70,8 +70,8 @@ final class MaliciousValidator {
         DIVIDING,
         /** It sends forgeries and floods. */
         FORGING,
-/** It is armed for each leader, and withdraws that for the voters. */
-WAVERING
+        /** It is armed for each leader, and withdraws that for the voters. */
+        WAVERING
     }
 
     MaliciousValidator(World world, PrivateKey key, Random random) {
@@ -114,7 +114,9 @@ WAVERING
             claimPosition(nodes);
         }
         nodes.forEach(script::tell);
-if (mood == Mood.WAVERING && ticks % 4 == 0) { waver(nodes); }
+        if (mood == Mood.WAVERING && ticks % 4 == 0) {
+            waver(nodes);
+        }
         if (mood != Mood.SKIPPING) {
             nodes.stream().filter(this::waitsForProposal).findFirst().ifPresent(on -> {
                 proposedSlot = on.slot();
@@ -133,18 +135,24 @@ if (mood == Mood.WAVERING && ticks % 4 == 0) { waver(nodes); }
     }
 
     /** Tells all nodes that it is armed. */
-void arm() { Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0)); world.nodes().forEach(node -> script.tell(node, armed)); }
+    void arm() {
+        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
+        world.nodes().forEach(node -> script.tell(node, armed));
+    }
 
-private void waver(List<SimulatedNode> nodes) {
-Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
-Message withdrawn = ConsensusMessages.armed(script.signal(0, 0));
-for (SimulatedNode node : nodes) {
-boolean leads = node.epoch().validators().leader(node.slot()).equals(node.key().key());
-script.tell(node, leads ? armed : withdrawn);
-}
-}
+    private void waver(List<SimulatedNode> nodes) {
+        Message armed = ConsensusMessages.armed(script.signal(RulesVersion.ASSETS, 0));
+        Message withdrawn = ConsensusMessages.armed(script.signal(0, 0));
+        for (SimulatedNode node : nodes) {
+            boolean leads = node.epoch()
+                    .validators()
+                    .leader(node.slot())
+                    .equals(node.key().key());
+            script.tell(node, leads ? armed : withdrawn);
+        }
+    }
 
-/** A low position lets a validator without a history vote early. It also shows that this one is present. */
+    /** A low position lets a validator without a history vote early. It also shows that this one is present. */
     private void claimPosition(List<SimulatedNode> nodes) {
         for (SimulatedNode node : audience) {
             long slot = mood == Mood.FORGING ? random.nextLong(Long.MAX_VALUE) : 0;
@@ -168,10 +176,10 @@ script.tell(node, leads ? armed : withdrawn);
             return;
         }
         Block block = anyBlock(on, slot);
-if (on.rules() == RulesVersion.COIN && random.nextInt(4) == 0) {
-arm();
-block = ScriptedValidator.under(RulesVersion.ASSETS, block);
-}
+        if (on.rules() == RulesVersion.COIN && random.nextInt(4) == 0) {
+            arm();
+            block = ScriptedValidator.under(RulesVersion.ASSETS, block);
+        }
         Block twin = script.block(on, new Proposal(slot, false), 1, List.of());
         for (SimulatedNode node : nodes) {
             int choice = mood == Mood.HOARDING ? -1 : random.nextInt(node.equals(victim) ? 6 : 40);
@@ -188,7 +196,7 @@ block = ScriptedValidator.under(RulesVersion.ASSETS, block);
         Proposal proposal = new Proposal(slot, false);
         Transaction payment = script.payment(on, Amount.ofMon(1));
         long limit = on.rules() == RulesVersion.COIN ? RULES_1_LIMIT_MILLIS : AdjustedClock.WINDOW_MILLIS;
-if (mood != Mood.FORGING) {
+        if (mood != Mood.FORGING) {
             boolean isAtTheLimit = mood == Mood.DIVIDING && random.nextBoolean();
             long ahead = isAtTheLimit ? limit + victim.skewMillis() + 150 : 0;
             return script.block(on, proposal, ahead, List.of(payment));

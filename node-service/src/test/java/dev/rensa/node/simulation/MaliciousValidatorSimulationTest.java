@@ -1,11 +1,11 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.chain.AdjustedClock;
-import dev.rensa.protocol.block.BlockHeader;
-import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.simulation.MaliciousValidator.Mood;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.quorum.Validators;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,12 +46,14 @@ class MaliciousValidatorSimulationTest {
             Validators validators =
                     world.money().genesis().quorum().orElseThrow().validators();
             world.network().mesh().start();
-            world.addNodes(validators.size() - validators.tolerated()).transferEvery(900).payPointsEvery(2_000);
+            world.addNodes(validators.size() - validators.tolerated())
+                    .transferEvery(900)
+                    .payPointsEvery(2_000);
             for (int index = world.nodes().size(); index < validators.size(); index++) {
                 malicious.add(new MaliciousValidator(world, SimulatedNode.keyOf(index), random));
             }
             world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1_000);
-world.awaitFinalBlocks(2);
+            world.awaitFinalBlocks(2);
             for (int attack = 0; attack < ATTACKS; attack++) {
                 if (validators.size() == 5 && attack == 1) {
                     // Four validators tolerate as much as five. A removed malicious validator goes on with its key.
@@ -61,39 +63,42 @@ world.awaitFinalBlocks(2);
                     case 0, 1, 2, 3 -> divide();
                     case 4, 5, 6 -> outvote();
                     case 7 -> waver();
-default -> forge();
+                    default -> forge();
                 }
                 become(Mood.SILENT);
                 world.audit().check(world.honest());
-                world.awaitFinalBlocks(2); checkTime(); }
-switchAtLast();
-world.settle();
+                world.awaitFinalBlocks(2);
+                checkTime();
+            }
+            switchAtLast();
+            world.settle();
             world.checkEverything();
             assertThat(world.accused()).allMatch(world.audit()::isMalicious);
         }
 
         /** Blocks go on although leaders are misled about the switch. */
-private void waver() {
-become(Mood.WAVERING);
-world.awaitFinalBlocks(4);
-}
+        private void waver() {
+            become(Mood.WAVERING);
+            world.awaitFinalBlocks(4);
+        }
 
-/** The clocks of the honest validators are at most 2 s wrong. */
-private void checkTime() {
-BlockHeader head = world.nodes().getFirst().chain().head().header();
-if (head.version() >= RulesVersion.ASSETS) {
-assertThat(head.timestampMillis() - world.schedule().nowMillis()).isLessThan(AdjustedClock.WINDOW_MILLIS + 2_100);
-}
-}
+        /** The clocks of the honest validators are at most 2 s wrong. */
+        private void checkTime() {
+            BlockHeader head = world.nodes().getFirst().chain().head().header();
+            if (head.version() >= RulesVersion.ASSETS) {
+                assertThat(head.timestampMillis() - world.schedule().nowMillis())
+                        .isLessThan(AdjustedClock.WINDOW_MILLIS + 2_100);
+            }
+        }
 
-/** A lost disk has forgotten its arming. */
-private void switchAtLast() {
-world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1);
-malicious.forEach(MaliciousValidator::arm);
-world.rulesPlan().check(world);
-}
+        /** A lost disk has forgotten its arming. */
+        private void switchAtLast() {
+            world.rulesPlan().arm(world, world.nodes().getFirst(), random, 1);
+            malicious.forEach(MaliciousValidator::arm);
+            world.rulesPlan().check(world);
+        }
 
-/** Lies in one slot, which a power failure may end. */
+        /** Lies in one slot, which a power failure may end. */
         private void divide() {
             MaliciousValidator leader = any(malicious);
             become(Mood.SILENT);

@@ -1,6 +1,5 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.node.chain.block.ChainChange;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.peer.message.PeerAddress;
@@ -10,6 +9,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
 import dev.rensa.protocol.work.Work;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ final class Observer {
     private final Map<BlockHash, Long> minedMillis = new HashMap<>();
     private final Set<TransactionId> refusedWithReason = new HashSet<>();
     private final Set<RejectionReason> evictions = new HashSet<>();
-private final Set<TransactionId> diedWithHolder = new HashSet<>();
+    private final Set<TransactionId> diedWithHolder = new HashSet<>();
     private final Set<SimulatedNode> exchangers = new LinkedHashSet<>();
 
     private final Map<TransactionId, Set<SimulatedNode>> seenBy = new HashMap<>();
@@ -115,10 +115,12 @@ private final Set<TransactionId> diedWithHolder = new HashSet<>();
         }
     }
 
-    Set<RejectionReason> evictions() { return evictions; }
+    Set<RejectionReason> evictions() {
+        return evictions;
+    }
 
-void evicted(Transaction transaction, RejectionReason reason) {
-evictions.add(reason);
+    void evicted(Transaction transaction, RejectionReason reason) {
+        evictions.add(reason);
         refusedWithReason.add(transaction.id());
     }
 
@@ -148,8 +150,8 @@ evictions.add(reason);
     }
 
     /** No coin or point is made or lost. */
-private void checkSupply(SimulatedNode node) {
-PointsTraffic.checkTotals(node);
+    private void checkSupply(SimulatedNode node) {
+        PointsTraffic.checkTotals(node);
         Amount sum = Amount.ZERO;
         for (PublicKey key : Money.everyone(world.nodes().size())) {
             sum = sum.plus(node.chain().account(key).balance());

@@ -1,37 +1,39 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.protocol.money.Amount;
-import java.util.ArrayList;
-import dev.rensa.protocol.transaction.AssetBody;
-import dev.rensa.protocol.execution.AssetCalendar;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.chain.Chain;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetFlag;
 import dev.rensa.protocol.asset.AssetId;
-import dev.rensa.protocol.state.AssetKey;
-import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.asset.AssetTotals;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.node.chain.Chain;
-import java.util.stream.Collectors;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.genesis.Genesis;
-import java.util.List;
-import java.util.stream.LongStream;
-import dev.rensa.protocol.state.Lot;
-import dev.rensa.protocol.state.LotKey;
-import java.util.Map;
-import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
-import java.util.Random;
-import dev.rensa.protocol.block.RulesVersion;
-import java.util.Set;
+import dev.rensa.protocol.execution.AssetCalendar;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AssetKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StandingKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.OperationKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** An asset that is issued, sent and redeemed, while its issuer freezes the payers. Its first day ends during a run. */
 final class PointsTraffic {
 
@@ -40,7 +42,14 @@ final class PointsTraffic {
 
     private static final PrivateKey ISSUER = Money.account(1);
     private static final List<PrivateKey> HOLDERS = List.of(Money.account(2), Money.account(3), Money.account(4));
-    private static final AssetDefinition POINT = new AssetDefinition(ISSUER.publicKey(), "POINT", "Points", 0, OFFSET_MINUTES, 0, Set.of(AssetFlag.TRANSFERABLE, AssetFlag.CONTROLLABLE));
+    private static final AssetDefinition POINT = new AssetDefinition(
+            ISSUER.publicKey(),
+            "POINT",
+            "Points",
+            0,
+            OFFSET_MINUTES,
+            0,
+            Set.of(AssetFlag.TRANSFERABLE, AssetFlag.CONTROLLABLE));
     private static final AssetId ID = POINT.id();
     private static final Day FIRST_DAY = POINT.dayAt(Money.START_MILLIS);
     private static final List<Day> LAST_DAYS = List.of(FIRST_DAY, new Day(FIRST_DAY.number() + 1), Day.NEVER);
@@ -93,7 +102,8 @@ final class PointsTraffic {
 
     private void submit(SimulatedNode node, PrivateKey sender, Amount fee, List<AssetOperation> operations) {
         BlockHash network = node.chain().networkHash();
-        AssetBody body = AssetBody.of(Genesis.networkId(network), sender.publicKey(), node.nextNonceOf(sender.publicKey()), operations);
+        AssetBody body = AssetBody.of(
+                Genesis.networkId(network), sender.publicKey(), node.nextNonceOf(sender.publicKey()), operations);
         world.submit(node, body.withFee(fee).sign(sender, network, new byte[32]));
     }
 
@@ -107,11 +117,22 @@ final class PointsTraffic {
         chain.asset(ID).ifPresent(asset -> {
             long timeMillis = chain.head().header().timestampMillis();
             Map<Boolean, Long> byExpiry = lots().map(chain::lot)
-                    .collect(Collectors.partitioningBy(lot -> lot.stateKey().lastDay().isBefore(POINT.dayAt(timeMillis)), Collectors.summingLong(Lot::amount)));
-            assertThat(AssetCalendar.at(timeMillis, asset, chain))
+                    .collect(Collectors.partitioningBy(
+                            lot -> lot.stateKey().lastDay().isBefore(POINT.dayAt(timeMillis)),
+                            Collectors.summingLong(Lot::amount)));
+            assertThat(totals(chain))
                     .as("the totals of %s", node)
-                    .isEqualTo(new AssetTotals(asset.issued(), asset.redeemed(), byExpiry.getOrDefault(true, 0L), byExpiry.getOrDefault(false, 0L)));
+                    .isEqualTo(new AssetTotals(
+                            asset.issued(),
+                            asset.redeemed(),
+                            byExpiry.getOrDefault(true, 0L),
+                            byExpiry.getOrDefault(false, 0L)));
         });
+    }
+
+    static AssetTotals totals(Chain chain) {
+        return AssetCalendar.at(
+                chain.head().header().timestampMillis(), chain.asset(ID).orElseThrow(), chain);
     }
 
     /** The entries that this traffic can change, apart from the calendar. */
@@ -123,15 +144,18 @@ final class PointsTraffic {
     }
 
     private static Stream<LotKey> lots() {
-        return HOLDERS.stream().flatMap(holder -> LAST_DAYS.stream().map(day -> new LotKey(holder.publicKey(), ID, day)));
+        return HOLDERS.stream()
+                .flatMap(holder -> LAST_DAYS.stream().map(day -> new LotKey(holder.publicKey(), ID, day)));
     }
 
     /** The operations in the canonical blocks of a node, by their kind. */
     static Stream<OperationKind> included(Chain chain) {
         return LongStream.rangeClosed(1, chain.head().height())
-                .mapToObj(height -> chain.canonicalHash(height).flatMap(chain::block).orElseThrow())
+                .mapToObj(height ->
+                        chain.canonicalHash(height).flatMap(chain::block).orElseThrow())
                 .flatMap(block -> block.transactions().stream())
-                .flatMap(transaction -> transaction instanceof AssetTransaction assets ? assets.operations().stream() : Stream.empty())
+                .flatMap(transaction ->
+                        transaction instanceof AssetTransaction assets ? assets.operations().stream() : Stream.empty())
                 .map(AssetOperation::kind);
     }
 }

@@ -1,13 +1,13 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.protocol.transaction.OperationKind;
-import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.protocol.block.RulesVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.quorum.Validators;
+import dev.rensa.protocol.transaction.OperationKind;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,16 +42,18 @@ class QuorumFaultsSimulationTest {
                     }
 
                     // Midnight of the points then falls into the faults.
-world.nodes().forEach(node -> node.setClock(node.skewMillis() + 22_000));
-world.rulesPlan().arm(world, world.nodes().get(2), random, 8_000);
-world.transferEvery(600).payPointsEvery(1_000).crashEvery(6_000)
+                    world.nodes().forEach(node -> node.setClock(node.skewMillis() + 22_000));
+                    world.rulesPlan().arm(world, world.nodes().get(2), random, 8_000);
+                    world.transferEvery(600)
+                            .payPointsEvery(1_000)
+                            .crashEvery(6_000)
                             .breakConnectionsEvery(3_000)
                             .partitionEvery(12_000, 4_000)
                             .runFor(25_000);
 
                     // Malicious validators go on. Each may use up the longest timeout in its slot.
                     assertThat(world.nextFinalMillis()).isLessThan(10_000L + 5_000L * malicious.size());
-world.rulesPlan().check(world);
+                    world.rulesPlan().check(world);
                     world.settle();
                     world.checkEverything();
                     assertThat(malicious).containsAll(world.accused());
@@ -60,19 +62,23 @@ world.rulesPlan().check(world);
 
     @Test
     void shouldLeaveOutPaymentsThatAFreezeOvertakes() {
-World world = World.ofValidators(1, 4, RulesVersion.ASSETS);
-world.network().mesh().start();
-world.addNodes(4).payPointsEvery(500).runFor(50_000);
-world.settle();
+        World world = World.ofValidators(1, 4, RulesVersion.ASSETS);
+        world.network().mesh().start();
+        world.addNodes(4).nodes().forEach(node -> node.setClock(25_000));
+        world.payPointsEvery(500).runFor(25_000);
+        world.settle();
 
-// The network fails a run in which an honest leader is blamed for its proposal.
-world.checkEverything();
-assertThat(world.observer().evictions()).contains(RejectionReason.ACCOUNT_FROZEN, RejectionReason.LAST_DAY_PASSED);
-assertThat(PointsTraffic.included(world.nodes().getFirst().chain())).contains(OperationKind.TRANSFER, OperationKind.REDEEM, OperationKind.FREEZE, OperationKind.RECLAIM);
-}
+        // The network fails a run in which an honest leader is blamed for its proposal.
+        world.checkEverything();
+        assertThat(world.observer().evictions()).contains(RejectionReason.ACCOUNT_FROZEN);
+        assertThat(PointsTraffic.totals(world.nodes().getFirst().chain()).expired())
+                .isPositive();
+        assertThat(PointsTraffic.included(world.nodes().getFirst().chain()))
+                .contains(OperationKind.TRANSFER, OperationKind.REDEEM, OperationKind.FREEZE, OperationKind.RECLAIM);
+    }
 
-@Test
-void shouldGoOnAfterAllValidatorsCrashAtTheSameWrite() {
+    @Test
+    void shouldGoOnAfterAllValidatorsCrashAtTheSameWrite() {
         for (int validators : List.of(1, 4)) {
             Seeds.playValidators(validators, (world, random) -> {
                 world.network().mesh().start();

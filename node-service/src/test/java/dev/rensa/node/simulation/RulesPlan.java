@@ -1,7 +1,8 @@
 package dev.rensa.node.simulation;
 
-import java.util.Random;
 import dev.rensa.protocol.block.RulesVersion;
+import java.util.Random;
+
 /** What a story does about the rules. Consecutive seeds take turns, so that few seeds cover all plans. */
 enum RulesPlan {
     /** All validators are armed but an honest one, so the rules must stay. */
@@ -27,7 +28,10 @@ enum RulesPlan {
     void arm(World world, SimulatedNode honest, Random random, long withinMillis) {
         for (SimulatedNode node : world.nodes()) {
             if (this != ONE_UNARMED || !node.equals(honest)) {
-                world.schedule().after(random.nextLong(withinMillis), () -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.ASSETS, false)));
+                world.schedule()
+                        .after(
+                                random.nextLong(withinMillis),
+                                () -> world.order(node, () -> node.rulesSwitch().arm(RulesVersion.ASSETS, false)));
             }
         }
     }
@@ -35,6 +39,7 @@ enum RulesPlan {
     /** Checks the rules of the honest nodes, after the faults have ended. */
     void check(World world) {
         int expected = this == ONE_UNARMED ? RulesVersion.COIN : RulesVersion.ASSETS;
-        world.await("all have rules " + expected, () -> world.honest().stream().allMatch(node -> node.rules() == expected));
+        world.await(
+                "all have rules " + expected, () -> world.honest().stream().allMatch(node -> node.rules() == expected));
     }
 }

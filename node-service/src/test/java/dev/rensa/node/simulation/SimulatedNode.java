@@ -1,6 +1,5 @@
 package dev.rensa.node.simulation;
 
-import dev.rensa.node.mempool.SenderView;
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.FaultyStorage;
@@ -16,6 +15,7 @@ import dev.rensa.node.core.NodeListener;
 import dev.rensa.node.lab.Lab;
 import dev.rensa.node.mempool.Mempool;
 import dev.rensa.node.mempool.MempoolLimits;
+import dev.rensa.node.mempool.SenderView;
 import dev.rensa.node.mining.BlockAssembler;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.NonceSearch;
@@ -284,10 +284,12 @@ final class SimulatedNode implements NodeListener {
     }
 
     long nextNonceOf(PublicKey sender) {
-return mempool.sender(sender).map(SenderView::pendingNextNonce).orElse(chain.account(sender).nextNonce());
-}
+        return mempool.sender(sender)
+                .map(SenderView::pendingNextNonce)
+                .orElse(chain.account(sender).nextNonce());
+    }
 
-RulesSwitch rulesSwitch() {
+    RulesSwitch rulesSwitch() {
         return quorum.orElseThrow().rules();
     }
 

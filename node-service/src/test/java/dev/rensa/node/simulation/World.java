@@ -56,7 +56,7 @@ final class World {
     private long maxBackgroundMillis = 20;
     private boolean busy = true;
     private boolean pinned;
-private final long seed;
+    private final long seed;
     private boolean hasLabClocks;
     private boolean marksFirstStarts = true;
     private long blocksMined;
@@ -83,9 +83,11 @@ private final long seed;
     }
 
     /** The same with the genesis that the {@link RulesPlan} of the seed needs. */
-static World withRulesPlan(long seed, int count) { return ofValidators(seed, count, RulesPlan.of(seed).genesisRules()); }
+    static World withRulesPlan(long seed, int count) {
+        return ofValidators(seed, count, RulesPlan.of(seed).genesisRules());
+    }
 
-/** The same with the rules of its genesis. */
+    /** The same with the rules of its genesis. */
     static World ofValidators(long seed, int count, int rules) {
         List<PublicKey> keys = IntStream.range(0, count)
                 .mapToObj(index -> SimulatedNode.keyOf(index).publicKey())
@@ -94,7 +96,7 @@ static World withRulesPlan(long seed, int count) { return ofValidators(seed, cou
     }
 
     private World(long seed, Money money) {
-this.seed = seed;
+        this.seed = seed;
         this.money = money;
         this.random = new Random(seed);
         this.network = new Network(this, new Random(random.nextLong()));
@@ -142,9 +144,11 @@ this.seed = seed;
         return hasLabClocks;
     }
 
-    RulesPlan rulesPlan() { return RulesPlan.of(seed); }
+    RulesPlan rulesPlan() {
+        return RulesPlan.of(seed);
+    }
 
-VoteAudit audit() {
+    VoteAudit audit() {
         return audit;
     }
 
@@ -191,12 +195,20 @@ VoteAudit audit() {
     /** Lets the operators of all validators vote for a change. A process that is down is told once it is back. */
     World vote(PublicKey key, boolean shouldBeValidator) {
         for (SimulatedNode node : nodes) {
-            order(node, () -> node.quorum().orElseThrow().wish(key, shouldBeValidator)); } return this;
+            order(node, () -> node.quorum().orElseThrow().wish(key, shouldBeValidator));
+        }
+        return this;
     }
 
     /** An operator repeats an administrative call until the node has survived it. */
-void order(SimulatedNode node, Runnable call) { if (node.isUp()) { node.run(call); }
-if (!node.isUp()) { schedule.after(1_000, () -> order(node, call)); } }
+    void order(SimulatedNode node, Runnable call) {
+        if (node.isUp()) {
+            node.run(call);
+        }
+        if (!node.isUp()) {
+            schedule.after(1_000, () -> order(node, call));
+        }
+    }
 
     /** The present validators, as the first node knows them. */
     List<PublicKey> validators() {
@@ -285,13 +297,13 @@ if (!node.isUp()) { schedule.after(1_000, () -> order(node, call)); } }
     }
 
     /** Lets points be issued, paid and frozen, at random nodes that have assets. */
-World payPointsEvery(long averageMillis) {
-PointsTraffic points = new PointsTraffic(this, random);
-repeat(averageMillis, () -> points.act(anyNode(), anyNode()));
-return this;
-}
+    World payPointsEvery(long averageMillis) {
+        PointsTraffic points = new PointsTraffic(this, random);
+        repeat(averageMillis, () -> points.act(anyNode(), anyNode()));
+        return this;
+    }
 
-/** Kills nodes, some of them in the middle of a commit, and lets them return. */
+    /** Kills nodes, some of them in the middle of a commit, and lets them return. */
     World crashEvery(long averageMillis) {
         repeat(averageMillis, () -> {
             SimulatedNode node = anyNode();
@@ -433,8 +445,10 @@ return this;
         if (!node.chain().head().equals(expected.head())) {
             throw new AssertionError(node + " has another head than " + expected.head());
         }
-        if (!PointsTraffic.entries(node.chain()).equals(PointsTraffic.entries(expected))) { throw new AssertionError(node + " has other points than " + PointsTraffic.entries(expected)); }
-for (PublicKey key : Money.everyone(nodes.size())) {
+        if (!PointsTraffic.entries(node.chain()).equals(PointsTraffic.entries(expected))) {
+            throw new AssertionError(node + " has other points than " + PointsTraffic.entries(expected));
+        }
+        for (PublicKey key : Money.everyone(nodes.size())) {
             AccountState account = node.chain().account(key);
             if (!account.equals(expected.account(key))) {
                 throw new AssertionError(node + " has " + account + " of " + key + ", not " + expected.account(key));
