@@ -18,10 +18,12 @@ class HouseRulesTest extends PackageRules {
             Map.entry("received", Set.of("key")),
             Map.entry("transfer", Set.of("problem", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "access", "key", "policy", "node", "transfer")),
+            Map.entry("books", Set.of("problem", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(
-                    "store", Set.of("problem", "access", "key", "policy", "received", "transfer", "webhook", "backup")),
+                    "store",
+                    Set.of("problem", "access", "key", "policy", "received", "transfer", "webhook", "backup", "books")),
             Map.entry(
                     "api",
                     Set.of(
@@ -35,7 +37,8 @@ class HouseRulesTest extends PackageRules {
                             "transfer",
                             "payment",
                             "webhook",
-                            "backup")),
+                            "backup",
+                            "books")),
             Map.entry("web", Set.of("api")),
             Map.entry(
                     "app",
@@ -48,6 +51,7 @@ class HouseRulesTest extends PackageRules {
                             "webhook",
                             "backup",
                             "payment",
+                            "books",
                             "store",
                             "api")));
 

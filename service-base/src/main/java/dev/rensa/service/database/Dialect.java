@@ -19,13 +19,18 @@ public enum Dialect {
         this.truncate = truncate;
     }
 
-    static Dialect ofProduct(String name) {
+    public static Dialect ofProduct(String name) {
         return name.startsWith("PostgreSQL") ? POSTGRESQL : SQLITE;
     }
 
     /** An expression for the milliseconds since 1970 by the database's own clock. */
     public String nowMillis() {
         return nowMillis;
+    }
+
+    /** A text expression that compares by its bytes, so that texts with the same prefix are neighbours. */
+    public String bytewise(String text) {
+        return this == POSTGRESQL ? text + " COLLATE \"C\"" : text;
     }
 
     /** The statement that empties a table without reading its rows. */

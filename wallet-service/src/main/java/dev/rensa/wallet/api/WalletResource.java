@@ -6,6 +6,7 @@ import dev.rensa.wallet.access.AuditLog;
 import dev.rensa.wallet.access.WalletScope;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.request.RequestBodies;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.request.WalletLookup;
 import dev.rensa.wallet.api.view.KeyViews;
@@ -13,7 +14,7 @@ import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Network;
@@ -40,10 +41,12 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** Wallets and their accounts. */
 @Path("/wallets")
@@ -87,15 +90,17 @@ public class WalletResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(summary = "Creates a wallet. A generated mnemonic is returned only once")
     @APIResponseSchema(value = Views.WalletView.class, responseCode = "201", responseDescription = "The wallet")
+    @APIResponse(
+            responseCode = "200",
+            description = "The wallet that has this `reference` already, without its mnemonic",
+            content = @Content(schema = @Schema(implementation = Views.WalletView.class)))
     @APIResponse(responseCode = "400", description = "invalid-mnemonic or malformed-request")
-    @APIResponse(responseCode = "409", description = "wallet-exists")
+    @APIResponse(responseCode = "409", description = "wallet-exists or reference-taken")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createWallet(@NotNull @Valid RequestBodies.NewWallet body) {
-        String label = body.label().strip();
         String actor = caller.actor();
         boolean hasPast = body.mnemonic() != null || body.addresses() != null;
-        return created(maker.make(
-                label,
+        return maker.answer(
                 body,
                 (wallet, write) -> audit.order(
                         actor,
@@ -111,13 +116,16 @@ public class WalletResource {
                                         .map(Network::hash)
                                         .ifPresentOrElse(received::requestSearch, received::requestSearches);
                             }
-                        })));
+                        }));
     }
 
     @GET
     @Compressed
     @RolesAllowed("reader")
-    @Operation(summary = "Lists wallets, oldest first")
+    @Operation(
+            summary = "Lists wallets, oldest first",
+            description = "With `q`, matches of the label come first, in the order of the labels, then matches of"
+                    + " the reference. `after` is fast on every page, while `offset` reads what it skips.")
     public Views.WalletPage listWallets(
             @QueryParam("offset")
                     @DefaultValue("0")
@@ -125,10 +133,32 @@ public class WalletResource {
                     @Max(Integer.MAX_VALUE)
                     @Schema(description = "Number of entries to skip")
                     int offset,
-            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
-        return new Views.WalletPage(visible(offset, limit).stream()
-                .map(wallet -> presenter.wallet(wallet, (String) null))
-                .toList());
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit,
+            @QueryParam("after") @PageCursor @Nullable String after,
+            @QueryParam("reference")
+                    @Schema(description = "Only the wallet with this reference", minLength = 1)
+                    @Nullable
+                    String reference,
+            @QueryParam("label") @Schema(description = "Only wallets with exactly this label", minLength = 1) @Nullable
+                    String label,
+            @QueryParam("q")
+                    @Schema(description = "Only wallets whose label or reference begins with this text", minLength = 1)
+                    @Nullable
+                    String q) {
+        if (q != null && offset > 0) {
+            throw ProblemException.malformed("`q` cannot be combined with `offset`: use `after`");
+        }
+        WalletScope scope = caller.scope();
+        if (after != null && !scope.permits(after)) {
+            throw WalletLookup.unknownWallet();
+        }
+        List<Wallet> page = wallets.list(new WalletQuery(
+                scope.sorted(), reference, label, q, after == null ? null : lookup.wallet(after), offset, limit));
+        return new Views.WalletPage(
+                page.stream()
+                        .map(wallet -> presenter.wallet(wallet, (String) null))
+                        .toList(),
+                page.size() < limit ? null : page.getLast().id().value());
     }
 
     @GET
@@ -198,17 +228,6 @@ public class WalletResource {
         wallets.rename(wallet.id(), index, body.label().strip());
         Wallet renamed = lookup.wallet(id);
         return presenter.account(WalletLookup.account(renamed, index), renamed.watchOnly(), null);
-    }
-
-    private List<Wallet> visible(int offset, int limit) {
-        WalletScope scope = caller.scope();
-        return scope.isLimited()
-                ? scope.sorted().stream()
-                        .flatMap(id -> wallets.find(new WalletId(id)).stream())
-                        .skip(offset)
-                        .limit(limit)
-                        .toList()
-                : wallets.list(offset, limit);
     }
 
     private static Response created(Object entity) {

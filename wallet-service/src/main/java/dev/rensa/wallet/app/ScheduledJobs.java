@@ -2,6 +2,7 @@ package dev.rensa.wallet.app;
 
 import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
+import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
@@ -21,6 +22,7 @@ class ScheduledJobs {
     private final Nodes nodes;
     private final Tracker tracker;
     private final AccountSearch accountSearch;
+    private final Bookkeeper bookkeeper;
     private final KeyRing ring;
     private final Vault vault;
     private final Dispatcher dispatcher;
@@ -30,6 +32,7 @@ class ScheduledJobs {
             Nodes nodes,
             Tracker tracker,
             AccountSearch accountSearch,
+            Bookkeeper bookkeeper,
             KeyRing ring,
             Vault vault,
             Dispatcher dispatcher) {
@@ -37,6 +40,7 @@ class ScheduledJobs {
         this.nodes = nodes;
         this.tracker = tracker;
         this.accountSearch = accountSearch;
+        this.bookkeeper = bookkeeper;
         this.ring = ring;
         this.vault = vault;
         this.dispatcher = dispatcher;
@@ -81,6 +85,12 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void searchAccounts() {
         accountSearch.round();
+    }
+
+    /** Runs separately from tracking, which must not wait while the books read old blocks. */
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void keepBooks() {
+        bookkeeper.round();
     }
 
     /** Delivers events to webhooks. */

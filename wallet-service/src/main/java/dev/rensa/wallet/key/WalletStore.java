@@ -11,8 +11,13 @@ public interface WalletStore {
     /**
      * Atomically writes a wallet, its accounts and its sealed secret, if any. A wallet with a secret takes over its
      * accounts from watch-only wallets. A watch-only wallet that loses its last account is deleted.
+     *
+     * @throws WalletExistsException if another wallet has its reference
      */
     void add(Wallet wallet, Optional<String> sealedSecret);
+
+    /** Like {@link #add} for keys that were just generated, which no block can name yet. */
+    void addGenerated(Wallet wallet, String sealedSecret);
 
     /**
      * Writes a further account of a wallet with a secret, and takes it over from a wallet that only watched it; false
@@ -28,12 +33,8 @@ public interface WalletStore {
     /** The wallet that can pay from an account. */
     Optional<WalletId> payerOf(PublicKey account);
 
-    /**
-     * A page of wallets in creation order.
-     *
-     * @param limit 1 to 1,000
-     */
-    List<Wallet> list(int offset, int limit);
+    /** A page of wallets: in creation order, or with a prefix in the order of their names. */
+    List<Wallet> list(WalletQuery query);
 
     /** The sealed secret of a wallet. */
     Optional<String> sealedSecret(WalletId id);

@@ -61,12 +61,21 @@ public final class Wallets {
      * @param passphrase BIP-39 passphrase, or empty; it is needed to restore the wallet
      */
     public Created create(String label, int words, char[] passphrase) {
-        return create(label, words, passphrase, NO_SCOPE);
+        return create(WalletName.of(label), words, passphrase, NO_SCOPE);
     }
 
-    public Created create(String label, int words, char[] passphrase, WriteScope scope) {
+    public Created create(WalletName name, int words, char[] passphrase, WriteScope scope) {
         Mnemonic mnemonic = Mnemonic.generate(random, words);
-        return new Created(importMnemonic(label, mnemonic, passphrase, scope), mnemonic);
+        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
+            // Fresh keys belong to no other wallet, so many wallets can be created at once.
+            Wallet wallet = withFirstAccount(newId(), name, secret);
+            String sealed = seal(wallet.id(), secret);
+            scope.write(wallet, () -> store.addGenerated(wallet, sealed));
+            return new Created(wallet, mnemonic);
+        } catch (RuntimeException e) {
+            mnemonic.close();
+            throw e;
+        }
     }
 
     /**
@@ -75,7 +84,7 @@ public final class Wallets {
      * @throws WalletExistsException if a wallet holds it
      */
     public Wallet importMnemonic(String label, Mnemonic mnemonic) {
-        return importMnemonic(label, mnemonic, new char[0], NO_SCOPE);
+        return importMnemonic(WalletName.of(label), mnemonic, new char[0], NO_SCOPE);
     }
 
     /**
@@ -84,9 +93,16 @@ public final class Wallets {
      * @param passphrase BIP-39's, empty for none
      * @throws WalletExistsException if a wallet holds it
      */
-    public Wallet importMnemonic(String label, Mnemonic mnemonic, char[] passphrase, WriteScope scope) {
+    public Wallet importMnemonic(WalletName name, Mnemonic mnemonic, char[] passphrase, WriteScope scope) {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
-            return add(newId(), label, secret, scope);
+            return add(newId(), name, secret, scope);
+        }
+    }
+
+    /** Whether a wallet can pay from the accounts of these words. */
+    public boolean holds(Wallet wallet, Mnemonic mnemonic, char[] passphrase) {
+        try (WalletSecret secret = new WalletSecret(copy(mnemonic), passphrase)) {
+            return store.payerOf(AccountKeys.publicKeys(secret, 1).getFirst()).equals(Optional.of(wallet.id()));
         }
     }
 
@@ -97,10 +113,10 @@ public final class Wallets {
      * @throws WalletExistsException if a wallet holds one of them
      */
     public Wallet watch(String label, List<PublicKey> keys) {
-        return watch(label, keys, NO_SCOPE);
+        return watch(WalletName.of(label), keys, NO_SCOPE);
     }
 
-    public synchronized Wallet watch(String label, List<PublicKey> keys, WriteScope scope) {
+    public synchronized Wallet watch(WalletName name, List<PublicKey> keys, WriteScope scope) {
         keys.forEach(this::requireUnheld);
         WalletId id = newId();
         long now = clock.millis();
@@ -108,7 +124,7 @@ public final class Wallets {
         for (PublicKey key : keys) {
             accounts.add(new Account(id, accounts.size(), key, now, null));
         }
-        Wallet wallet = new Wallet(id, label, now, true, accounts);
+        Wallet wallet = new Wallet(id, name.label(), name.reference(), now, true, accounts);
         scope.write(wallet, () -> store.add(wallet, Optional.empty()));
         return wallet;
     }
@@ -118,7 +134,7 @@ public final class Wallets {
         try (WalletSecret secret = new WalletSecret(copy(mnemonic), new char[0]);
                 PrivateKey first = AccountKeys.derive(secret, 0)) {
             Optional<Wallet> known = store.payerOf(first.publicKey()).flatMap(store::find);
-            return known.isPresent() ? known.get() : add(id, label, secret, NO_SCOPE);
+            return known.isPresent() ? known.get() : add(id, WalletName.of(label), secret, NO_SCOPE);
         }
     }
 
@@ -169,13 +185,8 @@ public final class Wallets {
         return store.find(id);
     }
 
-    /**
-     * A page of wallets, oldest first.
-     *
-     * @param limit 1 to 1,000
-     */
-    public List<Wallet> list(int offset, int limit) {
-        return store.list(offset, limit);
+    public List<Wallet> list(WalletQuery query) {
+        return store.list(query);
     }
 
     /**
@@ -247,20 +258,26 @@ public final class Wallets {
         }
     }
 
-    private synchronized Wallet add(WalletId id, String label, WalletSecret secret, WriteScope scope) {
-        try (PrivateKey first = AccountKeys.derive(secret, 0)) {
-            requireNoPayer(first.publicKey());
-            long now = clock.millis();
-            Wallet wallet =
-                    new Wallet(id, label, now, false, List.of(new Account(id, 0, first.publicKey(), now, null)));
-            byte[] bytes = secret.toBytes();
-            try {
-                String sealed = vault.box().seal(bytes, place(id));
-                scope.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
-            } finally {
-                Arrays.fill(bytes, (byte) 0);
-            }
-            return wallet;
+    private synchronized Wallet add(WalletId id, WalletName name, WalletSecret secret, WriteScope scope) {
+        Wallet wallet = withFirstAccount(id, name, secret);
+        requireNoPayer(wallet.accounts().getFirst().key());
+        String sealed = seal(id, secret);
+        scope.write(wallet, () -> store.add(wallet, Optional.of(sealed)));
+        return wallet;
+    }
+
+    private Wallet withFirstAccount(WalletId id, WalletName name, WalletSecret secret) {
+        long now = clock.millis();
+        Account first = new Account(id, 0, AccountKeys.publicKeys(secret, 1).getFirst(), now, null);
+        return new Wallet(id, name.label(), name.reference(), now, false, List.of(first));
+    }
+
+    private String seal(WalletId id, WalletSecret secret) {
+        byte[] bytes = secret.toBytes();
+        try {
+            return vault.box().seal(bytes, place(id));
+        } finally {
+            Arrays.fill(bytes, (byte) 0);
         }
     }
 

@@ -6,7 +6,9 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.wallet.node.Node.BlockPosition;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,15 @@ public final class CanonicalChain {
 
     public AccountView account(String address) {
         return best.account(address);
+    }
+
+    /** Whether an account has lots of any asset, also expired ones. */
+    public boolean hasLots(String address) {
+        try {
+            return !((RemoteAssets) best).lots(address, null, null, 1).lots().isEmpty();
+        } catch (NodeRefusalException e) {
+            throw new NodeUnavailableException("node " + best.url() + " does not list lots: " + e.getMessage(), e);
+        }
     }
 
     public FeesView fees() {

@@ -53,7 +53,7 @@ public interface ReceivedStore {
     /** Records that the chain must be asked which accounts of an imported wallet were used. */
     void requestAccountSearch(WalletId wallet);
 
-    /** The wallets for which that has not been done yet. */
+    /** Up to 100 of the wallets for which that has not been done yet. */
     List<WalletId> unsearchedWallets();
 
     /** Records that all used accounts of a wallet were added. */

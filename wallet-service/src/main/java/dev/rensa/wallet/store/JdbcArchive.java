@@ -55,8 +55,9 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
-    /** Tables that are local to one database. */
-    static final Set<String> LEFT_OUT = Set.of("vault", "replica", "lane", "flyway_schema_history");
+    /** Tables that are local to one database, and the books, which follow from the blocks. */
+    static final Set<String> LEFT_OUT = Set.of(
+            "vault", "replica", "lane", "flyway_schema_history", "book_progress", "book_block", "book", "book_entry");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
     private static final Set<String> JOINED = Set.of("api_key", "audit_entry");
@@ -169,6 +170,8 @@ public final class JdbcArchive implements Archive {
     }
 
     private static void clear(Sql sql) throws SQLException {
+        // The books then start again at block 0, for the restored accounts.
+        sql.update("DELETE FROM book_progress");
         for (String table : TABLES.reversed()) {
             if (!JOINED.contains(table)) {
                 sql.update("DELETE FROM " + table);

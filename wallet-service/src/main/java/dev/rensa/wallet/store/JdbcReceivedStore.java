@@ -102,7 +102,8 @@ public final class JdbcReceivedStore implements ReceivedStore {
 
     @Override
     public List<WalletId> unsearchedWallets() {
-        return database.query("SELECT id FROM wallet WHERE unsearched = 1", row -> new WalletId(row.getString(1)));
+        return database.query(
+                "SELECT id FROM wallet WHERE unsearched = 1 LIMIT 100", row -> new WalletId(row.getString(1)));
     }
 
     @Override

@@ -5,22 +5,26 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
+import dev.rensa.wallet.store.books.BookCoverage;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Wallets and accounts in two tables. */
 @Singleton
 public final class JdbcWalletStore implements WalletStore {
 
-    private static final String SELECT = "SELECT id, label, created_at, wallet_secret.wallet_id FROM wallet"
-            + " LEFT JOIN wallet_secret ON wallet_secret.wallet_id = wallet.id";
-
+    static final String SELECT = "SELECT id, label, reference, created_at,"
+            + " (SELECT 1 FROM wallet_secret WHERE wallet_id = wallet.id) AS has_secret FROM wallet";
     static final String SELECT_ACCOUNT = "SELECT wallet_id, account_index, public_key, created_at, label FROM account";
 
     private final Database database;
@@ -32,16 +36,22 @@ public final class JdbcWalletStore implements WalletStore {
     @Override
     public void add(Wallet wallet, Optional<String> sealedSecret) {
         database.write(sql -> {
-            String id = wallet.id().value();
-            sql.update(Sql.insert("wallet", "id, label, created_at"), id, wallet.label(), wallet.createdAtMillis());
-            if (sealedSecret.isPresent()) {
-                sql.update(Sql.insert("wallet_secret", "wallet_id, sealed"), id, sealedSecret.get());
-            }
+            insert(sql, wallet, sealedSecret);
             for (Account account : wallet.accounts()) {
                 if (sealedSecret.isPresent()) {
                     takeOver(sql, account);
                 }
-                insert(sql, account);
+                insert(sql, account, null);
+            }
+        });
+    }
+
+    @Override
+    public void addGenerated(Wallet wallet, String sealedSecret) {
+        database.write(sql -> {
+            insert(sql, wallet, Optional.of(sealedSecret));
+            for (Account account : wallet.accounts()) {
+                insert(sql, account, BookCoverage.COMPLETE);
             }
         });
     }
@@ -50,14 +60,14 @@ public final class JdbcWalletStore implements WalletStore {
     public boolean addAccount(Account account) {
         return database.writeAndGet(sql -> {
             takeOver(sql, account);
-            return insert(sql, account) == 1;
+            return insert(sql, account, null) == 1;
         });
     }
 
     @Override
     public Optional<Wallet> find(WalletId id) {
         return database.first(SELECT + " WHERE id = ?", JdbcWalletStore::read, id.value())
-                .map(this::withAccounts);
+                .map(wallet -> withAccounts(List.of(wallet)).getFirst());
     }
 
     @Override
@@ -78,10 +88,10 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     @Override
-    public List<Wallet> list(int offset, int limit) {
-        List<Wallet> page = database.query(
-                SELECT + " ORDER BY created_at, id LIMIT ? OFFSET ?", JdbcWalletStore::read, limit, offset);
-        return page.stream().map(this::withAccounts).toList();
+    public List<Wallet> list(WalletQuery query) {
+        return Sql.chunks(new WalletSearch(database, query).page()).stream()
+                .flatMap(chunk -> withAccounts(chunk).stream())
+                .toList();
     }
 
     @Override
@@ -101,12 +111,13 @@ public final class JdbcWalletStore implements WalletStore {
                 "UPDATE account SET label = ? WHERE wallet_id = ? AND account_index = ?", label, id.value(), index);
     }
 
-    private static Wallet read(ResultSet row) throws SQLException {
+    static Wallet read(ResultSet row) throws SQLException {
         return new Wallet(
                 new WalletId(row.getString("id")),
                 row.getString("label"),
+                row.getString("reference"),
                 row.getLong("created_at"),
-                row.getString("wallet_id") == null,
+                row.getInt("has_secret") == 0,
                 List.of());
     }
 
@@ -119,12 +130,37 @@ public final class JdbcWalletStore implements WalletStore {
                 row.getString("label"));
     }
 
-    private Wallet withAccounts(Wallet wallet) {
-        List<Account> accounts = database.query(
-                SELECT_ACCOUNT + " WHERE wallet_id = ? ORDER BY account_index",
-                JdbcWalletStore::readAccount,
-                wallet.id().value());
-        return new Wallet(wallet.id(), wallet.label(), wallet.createdAtMillis(), wallet.watchOnly(), accounts);
+    private List<Wallet> withAccounts(List<Wallet> wallets) {
+        Map<WalletId, List<Account>> accounts = database
+                .query(
+                        SELECT_ACCOUNT + " WHERE wallet_id IN " + Sql.placeholders(wallets.size())
+                                + " ORDER BY wallet_id, account_index",
+                        JdbcWalletStore::readAccount,
+                        wallets.stream().map(wallet -> wallet.id().value()).toList())
+                .stream()
+                .collect(Collectors.groupingBy(Account::wallet));
+        return wallets.stream()
+                .map(wallet -> new Wallet(
+                        wallet.id(),
+                        wallet.label(),
+                        wallet.reference(),
+                        wallet.createdAtMillis(),
+                        wallet.watchOnly(),
+                        accounts.getOrDefault(wallet.id(), List.of())))
+                .toList();
+    }
+
+    /** A second request with the same reference waits here for the commit of the first, also on another replica. */
+    private static void insert(Sql sql, Wallet wallet, Optional<String> sealedSecret) throws SQLException {
+        String id = wallet.id().value();
+        String insert = Sql.insert("wallet", "id, label, reference, created_at")
+                + (wallet.reference() == null ? "" : " ON CONFLICT DO NOTHING");
+        if (sql.update(insert, id, wallet.label(), wallet.reference(), wallet.createdAtMillis()) == 0) {
+            throw new WalletExistsException();
+        }
+        if (sealedSecret.isPresent()) {
+            sql.update(Sql.insert("wallet_secret", "wallet_id, sealed"), id, sealedSecret.get());
+        }
     }
 
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
@@ -132,7 +168,7 @@ public final class JdbcWalletStore implements WalletStore {
         String key = account.key().toHex();
         Optional<String> watcher = sql.first(
                 "SELECT wallet_id FROM account WHERE public_key = ?"
-                        + " AND wallet_id NOT IN (SELECT wallet_id FROM wallet_secret)",
+                        + " AND NOT EXISTS (SELECT 1 FROM wallet_secret WHERE wallet_id = account.wallet_id)",
                 row -> row.getString(1),
                 key);
         if (watcher.isEmpty()) {
@@ -152,14 +188,15 @@ public final class JdbcWalletStore implements WalletStore {
         sql.update("DELETE FROM wallet WHERE id = ?" + unlessItWatchesMore, id, id);
     }
 
-    private static int insert(Sql sql, Account account) throws SQLException {
+    private static int insert(Sql sql, Account account, @Nullable Integer coverage) throws SQLException {
         return sql.update(
-                Sql.insert("account", "wallet_id, account_index, public_key, created_at, label")
+                Sql.insert("account", "wallet_id, account_index, public_key, created_at, label, coverage")
                         + " ON CONFLICT (wallet_id, account_index) DO NOTHING",
                 account.wallet().value(),
                 account.index(),
                 account.key().toHex(),
                 account.createdAtMillis(),
-                account.label());
+                account.label(),
+                coverage);
     }
 }

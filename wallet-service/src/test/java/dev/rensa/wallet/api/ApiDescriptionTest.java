@@ -62,6 +62,7 @@ class ApiDescriptionTest {
                     for (JsonNode parameter : method.getValue().path("parameters")) {
                         JsonNode schema = parameter.get("schema");
                         if (NUMBERS.contains(parameter.get("name").asText())
+                                && !schema.path("type").asText().equals("string")
                                 && !(schema.has("minimum") && schema.has("maximum"))) {
                             unclear.add(operation + " " + parameter);
                         }

@@ -127,6 +127,9 @@ final class GoodRequests {
         String payment = JSON.readTree(client.send(list, null).body())
                 .at("/received/0/id")
                 .asText("none");
+        good("GET /wallets/{id}/balance", Map.of("id", wallet), null);
+        good("GET /wallets/{id}/statement", Map.of("id", wallet), null);
+        good("GET /wallets/{id}/statement.csv", Map.of("id", wallet), null);
         good("GET /wallets/{id}/incoming", Map.of("id", wallet), null);
         good("POST /received/search", Map.of(), null);
         good("GET /received/search", Map.of(), null);

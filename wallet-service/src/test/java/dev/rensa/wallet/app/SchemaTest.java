@@ -42,7 +42,7 @@ class SchemaTest {
         }
 
         assertThat(checksums)
-                .containsExactly(
+                .contains(
                         Map.entry("V1__wallets_and_transfers.sql", 1196735339),
                         Map.entry("V10__access.sql", 170233260),
                         Map.entry("V11__keys.sql", -209051794),

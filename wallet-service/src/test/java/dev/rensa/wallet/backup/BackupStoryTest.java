@@ -23,6 +23,7 @@ import dev.rensa.wallet.key.Contact;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
@@ -313,7 +314,7 @@ class BackupStoryTest {
         assertThatThrownBy(() -> next.restore(file, PASSPHRASE))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("has wallets already");
-        assertThat(next.wallets().list(0, 10)).hasSize(1);
+        assertThat(next.wallets().list(WalletQuery.all(0, 10))).hasSize(1);
     }
 
     /** The former wallet's. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.WalletQuery;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.util.Throwables;
@@ -22,7 +23,7 @@ class SqlTest {
 
         assertThat(failure).isInstanceOf(DatabaseException.class);
         assertThat(Throwables.getStackTrace(failure)).contains("UNIQUE").doesNotContain("top secret");
-        assertThat(new JdbcWalletStore(database).list(0, 1)).isEmpty();
+        assertThat(new JdbcWalletStore(database).list(WalletQuery.all(0, 1))).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.rensa.wallet.api.request.WalletInputs.RequiredAddress;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletSecret;
 import dev.rensa.wallet.transfer.Payout;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -30,6 +31,9 @@ public final class RequestBodies {
 
     static final String MOST_FEE = "200000000000000000";
 
+    private static final String REFERENCE =
+            "^[^\\x00-\\x20\\x7f-\\xa0]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0])?$";
+
     /** A decimal text of coins, up to the same amount. */
     static final String COINS = "^([0-9]{1,10}|[1-8][0-9]{10})([.][0-9]{1,8})?$";
 
@@ -37,6 +41,7 @@ public final class RequestBodies {
      * A request to create a wallet from a new mnemonic, an existing mnemonic or watch-only addresses.
      *
      * @param label display name, 1 to 100 characters
+     * @param reference the client's own unique name for the wallet; a request that repeats it creates nothing
      * @param mnemonic BIP-39 words to import; fresh ones are made without
      * @param words how many fresh words, 12 or 24; 12 when left out
      * @param passphrase optional BIP-39 passphrase of up to 256 characters; it is needed to restore the wallet
@@ -46,6 +51,14 @@ public final class RequestBodies {
             @DisplayName
             @Schema(minLength = 1, maxLength = MAX_LABEL_LENGTH, pattern = NAME_PATTERN, examples = "till 3")
             String label,
+
+            @Size(min = 1, max = Wallet.MAX_REFERENCE_LENGTH)
+            @Pattern(
+                    regexp = REFERENCE,
+                    message = "`reference` must have no control characters, and no space at its ends")
+            @Schema(examples = "customer-1234")
+            @Nullable
+            String reference,
 
             @Schema(maxLength = Mnemonic.MAX_TEXT_LENGTH) @Nullable
             String mnemonic,

@@ -80,6 +80,7 @@ public final class Presenter {
         return new Views.WalletView(
                 wallet.id().value(),
                 wallet.label(),
+                wallet.reference(),
                 wallet.createdAtMillis(),
                 wallet.watchOnly(),
                 address(wallet.accounts().getFirst().key()),

@@ -19,6 +19,7 @@ public final class Views {
     /**
      * A wallet.
      *
+     * @param reference the client's own unique name for it
      * @param watchOnly whether it shows balances and cannot pay
      * @param address of its first account
      * @param mnemonic shown once, when the wallet was made with a fresh one
@@ -30,6 +31,7 @@ public final class Views {
     public record WalletView(
             String id,
             String label,
+            @Nullable String reference,
             long createdAtMillis,
             boolean watchOnly,
             String address,
@@ -66,8 +68,14 @@ public final class Views {
             @Nullable Long pendingBalance,
             @Nullable Long nextNonce) {}
 
-    /** A page of wallets. */
-    public record WalletPage(List<WalletView> wallets) {}
+    /**
+     * A page of wallets.
+     *
+     * @param next give it as {@code after} to get the next page; absent on the last page
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record WalletPage(
+            List<WalletView> wallets, @Nullable String next) {}
 
     /**
      * A transfer.

@@ -205,7 +205,7 @@ class SecretsTest {
         all.add(vault);
         all.add(MasterSecret.ofPassphrase(PASSPHRASE));
         all.add(wallets.signingKey(wallet.id(), 0, wallet.accounts().getFirst().key()));
-        all.add(new RequestBodies.NewWallet("l", LETTER, 12, PASSPHRASE, null));
+        all.add(new RequestBodies.NewWallet("l", null, LETTER, 12, PASSPHRASE, null));
         all.add(new KeyViews.Unlock(PASSPHRASE, 1));
         all.add(new BackupViews.NewBackup(PASSPHRASE));
         all.add(DataKey.of(vault));

@@ -1,0 +1,192 @@
+package dev.rensa.wallet.api.books;
+
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.CsvTable;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.request.WalletInputs.AccountIndex;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.books.BookSubject;
+import dev.rensa.wallet.books.Books;
+import dev.rensa.wallet.books.BooksException;
+import dev.rensa.wallet.books.StatementCursor;
+import dev.rensa.wallet.books.StatementPage;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.problem.WalletProblem;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** The balances and statements of a wallet. */
+@Path("/wallets/{id}")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@RolesAllowed("reader")
+@Tag(name = "books")
+public class BookResource {
+
+    private static final String NOT_FOUND = "unknown-wallet, unknown-account or unknown-asset";
+    private static final String NOT_YET = "books-behind, history-missing or no-node";
+    private static final String ASSET = "Symbol or id of an asset. Default: coins";
+
+    /** A request waits this long for the tracker, which reads new blocks once per second. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int CSV_PAGE = 2_000;
+
+    private final WalletLookup lookup;
+    private final AssetNames assets;
+    private final Books books;
+    private final Nodes nodes;
+    private final Presenter presenter;
+
+    BookResource(WalletLookup lookup, AssetNames assets, Books books, Nodes nodes, Presenter presenter) {
+        this.lookup = lookup;
+        this.assets = assets;
+        this.books = books;
+        this.nodes = nodes;
+        this.presenter = presenter;
+    }
+
+    @GET
+    @Path("balance")
+    @Operation(summary = "Returns a wallet's balance at a date, at a height, or now")
+    @APIResponse(responseCode = "200", description = "The balance")
+    @APIResponse(responseCode = "404", description = "unknown-height, " + NOT_FOUND)
+    @APIResponse(responseCode = "503", description = NOT_YET)
+    public BookViews.WalletBalanceView getBalance(
+            @PathParam("id") String id,
+            @QueryParam("at") @Schema(description = BookPeriod.AT, minLength = 1) @Nullable String at,
+            @QueryParam("height") @Min(0) @Schema(description = "The last block that counts") @Nullable Long height,
+            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
+            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("account") @AccountIndex @Nullable Integer account) {
+        if (at != null && height != null) {
+            throw ProblemException.malformed("`at` cannot be combined with `height`");
+        }
+        ZoneId place = BookPeriod.parseZone(zone);
+        long until = at == null ? BookPeriod.NO_END : BookPeriod.parseAt(at, place);
+        BookSubject subject = subject(id, account, asset);
+        return presenter(subject)
+                .balance(patiently(() ->
+                        height == null ? books.balanceBefore(subject, until) : books.balanceAfter(subject, height)));
+    }
+
+    @GET
+    @Compressed
+    @Path("statement")
+    @Operation(summary = "Returns every change of a wallet's balance in a period, with opening and closing balance")
+    @APIResponse(responseCode = "200", description = "A page")
+    @APIResponse(responseCode = "404", description = NOT_FOUND)
+    @APIResponse(responseCode = "409", description = "chain-changed")
+    @APIResponse(responseCode = "503", description = NOT_YET)
+    public BookViews.WalletStatementView getWalletStatement(
+            @PathParam("id") String id,
+            @QueryParam("from") @Schema(description = BookPeriod.FROM, minLength = 1) @Nullable String from,
+            @QueryParam("to") @Schema(description = BookPeriod.TO, minLength = 1) @Nullable String to,
+            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
+            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("account") @AccountIndex @Nullable Integer account,
+            @QueryParam("after") @PageCursor @Nullable String after,
+            @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
+        BookPeriod period = BookPeriod.parse(from, to, zone);
+        StatementCursor cursor = after == null
+                ? null
+                : StatementCursor.parse(after)
+                        .filter(last ->
+                                period.contains(last.atMillis()) && last.end().timeMillis() <= period.untilMillis())
+                        .orElseThrow(() -> ProblemException.malformed(
+                                "`after` must be `next` of the previous page of the same period"));
+        BookSubject subject = subject(id, account, asset);
+        return presenter(subject).statement(period, patiently(() -> books.statement(subject, period, cursor, limit)));
+    }
+
+    @GET
+    @Path("statement.csv")
+    @Produces(CsvTable.MEDIA_TYPE)
+    @Operation(summary = "Returns the whole statement of a period as a table for spreadsheets")
+    @APIResponse(
+            responseCode = "200",
+            description = "The opening balance, the rows, and the closing balance",
+            content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
+    @APIResponse(responseCode = "404", description = NOT_FOUND)
+    @APIResponse(responseCode = "422", description = "too-many-rows")
+    @APIResponse(responseCode = "503", description = NOT_YET)
+    public Response getWalletStatementCsv(
+            @PathParam("id") String id,
+            @QueryParam("from") @Schema(description = BookPeriod.FROM, minLength = 1) @Nullable String from,
+            @QueryParam("to") @Schema(description = BookPeriod.TO, minLength = 1) @Nullable String to,
+            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
+            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("account") @AccountIndex @Nullable Integer account) {
+        BookPeriod period = BookPeriod.parse(from, to, zone);
+        BookSubject subject = subject(id, account, asset);
+        StatementPage first = patiently(() -> books.statement(subject, period, null, CSV_PAGE));
+        if (first.next() != null && patiently(() -> books.exceeds(subject, period, first.end(), CsvTable.MAX_ROWS))) {
+            throw new ProblemException(
+                    WalletProblem.TOO_MANY_ROWS,
+                    "a table has at most " + CsvTable.MAX_ROWS + " rows: choose a shorter period, or one account");
+        }
+        BookPresenter table = presenter(subject);
+        StreamingOutput body = out -> table.write(
+                out, period, first, after -> patiently(() -> books.statement(subject, period, after, CSV_PAGE)));
+        return Response.ok(body, CsvTable.MEDIA_TYPE)
+                .header("Content-Disposition", CsvTable.attachment(table.fileName(period, first.end())))
+                .build();
+    }
+
+    private BookSubject subject(String id, @Nullable Integer account, @Nullable String asset) {
+        Wallet wallet = lookup.wallet(id);
+        return new BookSubject(
+                wallet.id(),
+                account == null ? null : WalletLookup.account(wallet, account).index(),
+                asset == null ? null : assets.definition(asset));
+    }
+
+    private BookPresenter presenter(BookSubject subject) {
+        return new BookPresenter(presenter, subject, nodes.requireNetwork().coinSymbol());
+    }
+
+    private static <T> T patiently(Supplier<T> question) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return question.get();
+            } catch (BooksException e) {
+                ProblemException problem = new ProblemException(e.problem(), String.valueOf(e.getMessage()));
+                if (e.problem() != WalletProblem.BOOKS_BEHIND) {
+                    throw problem;
+                }
+                if (System.nanoTime() - deadline > 0) {
+                    throw problem.withHeader(HttpHeaders.RETRY_AFTER, PATIENCE.toSeconds());
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package dev.rensa.wallet.books;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the books are written.
+ *
+ * @param token changes with every write
+ * @param searched the last older block that was read for accounts that came later; null without a search
+ */
+public record BookProgress(
+        long token, BookBlock tip, @Nullable BookBlock searched) {}

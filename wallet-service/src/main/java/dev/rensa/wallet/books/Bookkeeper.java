@@ -1,0 +1,256 @@
+package dev.rensa.wallet.books;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.Node;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.writer.FailureLog;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the books: new blocks for all covered accounts, and older blocks for accounts that came later. Thread-safe. */
+@Singleton
+public final class Bookkeeper {
+
+    /** These two limit one commit, so that payments do not wait long for the database. */
+    private static final int MAX_BLOCKS_PER_STEP = 200;
+
+    private static final int ENOUGH_TRANSACTIONS = 2_000;
+
+    /** Each account costs a request to a node. */
+    private static final int MAX_CHECKS_PER_STEP = 100;
+
+    private static final int MAX_STEPS_PER_ROUND = 50;
+
+    private final Nodes nodes;
+    private final BookStore store;
+    private final FailureLog failures = new FailureLog(Bookkeeper.class);
+
+    /** Held during a step. Another thread then has nothing to add. */
+    private final ReentrantLock writing = new ReentrantLock();
+
+    private volatile @Nullable String missingHistory;
+
+    public Bookkeeper(Nodes nodes, BookStore store) {
+        this.nodes = nodes;
+        this.store = store;
+    }
+
+    /** Catches up with the tracker, or gets closer. */
+    public void round() {
+        int steps = 0;
+        while (step() && steps < MAX_STEPS_PER_ROUND) {
+            steps++;
+        }
+    }
+
+    /** Why the last step could not read a block, if no node has it. */
+    Optional<String> missingHistory() {
+        return Optional.ofNullable(missingHistory);
+    }
+
+    /** Does a bounded amount of work, and returns whether there was any. */
+    boolean step() {
+        Optional<Network> network = nodes.network();
+        Optional<CanonicalChain> chain = nodes.chain();
+        if (network.isEmpty() || chain.isEmpty() || !writing.tryLock()) {
+            return false;
+        }
+        try {
+            boolean worked = step(network.get(), chain.get());
+            missingHistory = null;
+            return worked;
+        } catch (UnknownHistoryException e) {
+            missingHistory = e.getMessage();
+            return false;
+        } catch (NodeUnavailableException | DatabaseException e) {
+            failures.log("the books wait: " + e.getMessage());
+            return false;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private boolean step(Network network, CanonicalChain chain) {
+        Optional<FollowedBlock> followed = store.followedTip(network.hash());
+        if (followed.isEmpty()) {
+            return false;
+        }
+        BookProgress progress = store.progress(network.hash()).orElse(null);
+        if (progress == null) {
+            store.startOver(network.hash());
+            return true;
+        }
+        if (!progress.tip().hash().equals(followed.get().hash())) {
+            return follow(network, chain, progress, followed.get());
+        }
+        return check(network, chain, progress) || search(network, chain, progress);
+    }
+
+    /** Only the tracker decides which chain counts. A node that is elsewhere changes nothing. */
+    private boolean follow(Network network, CanonicalChain chain, BookProgress progress, FollowedBlock followed) {
+        BookBlock tip = progress.tip();
+        if (!has(chain, followed.height(), followed.hash())) {
+            return false;
+        }
+        if (tip.height() > followed.height() || !has(chain, tip)) {
+            store.rewind(progress, fork(chain, Math.min(tip.height(), followed.height())));
+            return true;
+        }
+        try {
+            Batch batch = read(network, chain, tip, followed.height(), false);
+            if (batch.blocks().isEmpty()) {
+                return false;
+            }
+            store.append(progress, batch.blocks(), batch.postings());
+        } catch (UnknownHistoryException e) {
+            // Wallets that are generated from now on still get books.
+            long first = chain.firstReadable(tip.height() + 1, followed.height());
+            Optional<Block> block = first > followed.height() ? Optional.empty() : chain.block(first);
+            store.skipTo(progress, tip.then(block.orElseThrow(() -> e)));
+        }
+        return true;
+    }
+
+    /** The highest stored block up to a height that the chain has. */
+    private BookBlock fork(CanonicalChain chain, long highest) {
+        BookBlock fork = store.blockUpTo(0);
+        long low = 0;
+        long high = highest;
+        while (low < high) {
+            long middle = low + (high - low + 1) / 2;
+            BookBlock block = store.blockUpTo(middle);
+            if (block.height() <= low || has(chain, block)) {
+                fork = block;
+                low = middle;
+            } else {
+                high = block.height() - 1;
+            }
+        }
+        return fork;
+    }
+
+    /** Asks the node which new accounts were never used. They need no search. */
+    private boolean check(Network network, CanonicalChain chain, BookProgress progress) {
+        List<BookStore.NewAccount> accounts = store.unchecked(MAX_CHECKS_PER_STEP);
+        if (accounts.isEmpty()) {
+            return false;
+        }
+        StatusView.LedgerView ledger = chain.status().ledger();
+        boolean hasAssets = ledger != null && ledger.rules() >= RulesVersion.ASSETS;
+        Map<Boolean, List<PublicKey>> unused = accounts.stream()
+                .collect(Collectors.partitioningBy(
+                        account -> isUnused(network, chain, account, hasAssets, progress.tip()),
+                        Collectors.mapping(BookStore.NewAccount::key, Collectors.toList())));
+        if (!has(chain, progress.tip())) {
+            return false;
+        }
+        store.check(progress, unused.getOrDefault(true, List.of()), unused.getOrDefault(false, List.of()));
+        return true;
+    }
+
+    /**
+     * Others can take lots from an account, so with assets an empty account may have a past. Only a derived account then
+     * counts as unused, as in the search for the accounts of imported words.
+     */
+    private boolean isUnused(
+            Network network, CanonicalChain chain, BookStore.NewAccount account, boolean hasAssets, BookBlock tip) {
+        if (hasAssets && !account.isDerived()) {
+            return false;
+        }
+        String address = new Address(network.addressPrefix(), account.key()).toString();
+        AccountView view = chain.account(address);
+        return view.height() >= tip.height()
+                && view.balance() == 0
+                && view.nextNonce() == 0
+                && !(hasAssets && chain.hasLots(address));
+    }
+
+    private boolean search(Network network, CanonicalChain chain, BookProgress progress) {
+        BookBlock searched = progress.searched();
+        if (searched == null) {
+            return store.beginSearch(progress);
+        }
+        BookBlock tip = progress.tip();
+        Batch batch = read(network, chain, searched, tip.height(), true);
+        if ((batch.blocks().isEmpty() && searched.height() < tip.height()) || !has(chain, tip)) {
+            return false;
+        }
+        store.appendFound(progress, batch.blocks(), batch.postings());
+        return true;
+    }
+
+    private record Batch(List<BookBlock> blocks, List<Posting> postings) {}
+
+    /**
+     * Reads the blocks after one, and keeps the postings of covered accounts. It ends early if the chain changes.
+     *
+     * @throws UnknownHistoryException if no node has the first of them
+     */
+    private Batch read(Network network, CanonicalChain chain, BookBlock after, long lastHeight, boolean inSearch) {
+        if (after.height() < 0) {
+            Genesis genesis = nodes.ask(Node::genesis);
+            BookBlock first = after.then(genesis.block0());
+            return first.hash().equals(network.hash())
+                    ? new Batch(List.of(first), covered(BlockPostings.of(genesis), inSearch))
+                    : new Batch(List.of(), List.of());
+        }
+        List<BookBlock> blocks = new ArrayList<>();
+        List<Posting> postings = new ArrayList<>();
+        BookBlock last = after;
+        int transactions = 0;
+        while (last.height() < lastHeight
+                && blocks.size() < MAX_BLOCKS_PER_STEP
+                && transactions < ENOUGH_TRANSACTIONS) {
+            Block block = chain.block(last.height() + 1).orElse(null);
+            if (block == null || !block.header().parent().equals(last.hash())) {
+                break;
+            }
+            last = last.then(block);
+            blocks.add(last);
+            postings.addAll(BlockPostings.of(block, network.subsidyAt(block.height())));
+            transactions += block.transactions().size();
+        }
+        return new Batch(blocks, covered(postings.stream(), inSearch));
+    }
+
+    /** Runs after the blocks were read, so an account that is generated later cannot be in them. */
+    private List<Posting> covered(Stream<Posting> postings, boolean inSearch) {
+        return postings.gather(Gatherers.windowFixed(BookStore.MAX_KEYS))
+                .flatMap(some -> {
+                    Set<PublicKey> own = store.covered(
+                            some.stream().map(each -> each.book().account()).collect(Collectors.toSet()), inSearch);
+                    return some.stream().filter(each -> own.contains(each.book().account()));
+                })
+                .toList();
+    }
+
+    private static boolean has(CanonicalChain chain, BookBlock block) {
+        return block.height() < 0 || has(chain, block.height(), block.hash());
+    }
+
+    private static boolean has(CanonicalChain chain, long height, BlockHash hash) {
+        return chain.hashAt(height).filter(hash::equals).isPresent();
+    }
+}

@@ -1,0 +1,193 @@
+package dev.rensa.wallet.books;
+
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.CanonicalChain;
+import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.NodeHealth;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.node.UnknownHistoryException;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import jakarta.inject.Singleton;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers questions about balances, or throws a {@link BooksException} if it cannot be sure. A question about the
+ * present also needs a node, which tells whether the wallet has all blocks. Thread-safe.
+ */
+@Singleton
+public final class Books {
+
+    /** Enough to undo a reorganisation, read the new blocks, and check a new account. */
+    private static final int MAX_STEPS_PER_QUESTION = 3;
+
+    private final BookStore store;
+    private final Bookkeeper bookkeeper;
+    private final Nodes nodes;
+    private final Tracker tracker;
+    private final Tracker.Settings settings;
+
+    public Books(BookStore store, Bookkeeper bookkeeper, Nodes nodes, Tracker tracker, Tracker.Settings settings) {
+        this.store = store;
+        this.bookkeeper = bookkeeper;
+        this.nodes = nodes;
+        this.tracker = tracker;
+        this.settings = settings;
+    }
+
+    /** A balance in mon or in units of the asset. */
+    public record Balance(long amount, BookEnd end) {}
+
+    /** The balance just before a time; for a time that has not come, the present one. */
+    public Balance balanceBefore(BookSubject subject, long untilMillis) {
+        return answer(subject, (books, state) -> {
+            BookEnd end = state.endBefore(untilMillis);
+            return new Balance(books.balance(end), end);
+        });
+    }
+
+    /** The balance after a block. */
+    public Balance balanceAfter(BookSubject subject, long height) {
+        return answer(subject, (books, state) -> {
+            BookEnd end = state.endAfter(height);
+            return new Balance(books.balance(end), end);
+        });
+    }
+
+    /** A page of a statement: the first, or the one after {@code next} of the previous page of the same period. */
+    public StatementPage statement(BookSubject subject, BookPeriod period, @Nullable StatementCursor after, int limit) {
+        return answer(subject, (books, state) -> {
+            BookEnd end = after == null ? state.endBefore(period.untilMillis()) : state.confirmed(after.end());
+            return books.page(period.fromMillis(), end, after, limit);
+        });
+    }
+
+    /** Whether a statement may have more rows than a limit. */
+    public boolean exceeds(BookSubject subject, BookPeriod period, BookEnd end, long rows) {
+        return answer(subject, (books, state) -> books.exceeds(period.fromMillis(), state.confirmed(end), rows));
+    }
+
+    /** Writes missing blocks itself, so that a payment is in the books as soon as the wallet reports it as mined. */
+    private <T> T answer(BookSubject subject, BiFunction<SubjectBooks, Moments, T> question) {
+        for (int steps = 0; ; steps++) {
+            try {
+                return store.read(reader -> {
+                    Moments moments = new Moments(reader);
+                    Map<PublicKey, Integer> accounts = reader.accounts(subject.wallet(), subject.account())
+                            .orElseThrow(
+                                    () -> unread(
+                                            "the wallet is still looking for the accounts and earlier"
+                                                    + " payments of this wallet, which needs a node and, for imported words, an open vault"));
+                    return question.apply(new SubjectBooks(reader, accounts, subject.asset()), moments);
+                });
+            } catch (BooksException e) {
+                if (e.problem().status() != WalletProblem.BOOKS_BEHIND.status()
+                        || steps == MAX_STEPS_PER_QUESTION
+                        || !bookkeeper.step()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private BooksException unread(String why) {
+        return bookkeeper
+                .missingHistory()
+                .map(missing -> new BooksException(WalletProblem.HISTORY_MISSING, missing))
+                .orElseGet(() -> behind(why));
+    }
+
+    private static BooksException behind(String why) {
+        return new BooksException(WalletProblem.BOOKS_BEHIND, why + ": try again later");
+    }
+
+    /** Finds the ends that questions name, in books that are on the wallet's chain. */
+    private final class Moments {
+        private final BookReader reader;
+        private final Network network = nodes.requireNetwork();
+        private final BookBlock tip;
+
+        Moments(BookReader reader) {
+            this.reader = reader;
+            if (tracker.reconciliation().missingBlocks() > 0) {
+                throw behind("the nodes lack blocks that the wallet has read");
+            }
+            this.tip = reader.tip(network.hash()).orElseThrow(() -> unread("the wallet is still writing its books"));
+        }
+
+        BookEnd endBefore(long untilMillis) {
+            BookBlock later = reader.firstBlockFrom(untilMillis).orElse(null);
+            if (later != null) {
+                return end(Posting.firstPlace(later.height()), untilMillis, later);
+            }
+            StatusView.LedgerView ledger = requirePresent().ledger();
+            long now = Math.max(tip.atMillis(), ledger == null ? 0 : ledger.timeMillis());
+            FollowedBlock last = new FollowedBlock(tip.height(), tip.hash());
+            return new BookEnd(Posting.firstPlace(tip.height() + 1), Math.min(untilMillis, now), last, false);
+        }
+
+        BookEnd endAfter(long height) {
+            if (height > tip.height()) {
+                requirePresent();
+                throw new BooksException(
+                        WalletProblem.UNKNOWN_HEIGHT, "the wallet has read the chain up to height " + tip.height());
+            }
+            BookBlock block = reader.block(height).orElseGet(() -> fromNode(height));
+            return end(Posting.firstPlace(height + 1), block.atMillis(), block);
+        }
+
+        /** An old block that is not stored any more cannot have changed. */
+        BookEnd confirmed(BookEnd end) {
+            FollowedBlock anchor = end.anchor();
+            boolean isThere = reader.block(anchor.height())
+                    .map(block -> block.hash().equals(anchor.hash()))
+                    .orElse(anchor.height() < tip.height());
+            if (!isThere) {
+                throw new BooksException(
+                        WalletProblem.CHAIN_CHANGED, "the chain changed since the first page: request it again");
+            }
+            return end;
+        }
+
+        private BookEnd end(long place, long timeMillis, BookBlock anchor) {
+            boolean isFinal = tip.height() - anchor.height() + 1 >= network.confirmations(settings.confirmations());
+            return new BookEnd(place, timeMillis, new FollowedBlock(anchor.height(), anchor.hash()), isFinal);
+        }
+
+        /** Only lots depend on its time, and times never go back where lots exist. */
+        private BookBlock fromNode(long height) {
+            CanonicalChain chain = nodes.chain().orElseThrow(() -> new NodeUnavailableException(nodes.reasons()));
+            try {
+                return BookBlock.NONE.then(
+                        chain.block(height).orElseThrow(() -> behind("the node lacks block " + height)));
+            } catch (UnknownHistoryException e) {
+                throw new BooksException(WalletProblem.HISTORY_MISSING, String.valueOf(e.getMessage()));
+            }
+        }
+
+        /** Returns the status of the best node, if the books have all blocks that it and the tracker had. */
+        private StatusView requirePresent() {
+            StatusView best = nodes.health().stream()
+                    .filter(NodeHealth::usable)
+                    .max(Comparator.comparing(NodeHealth::work))
+                    .map(NodeHealth::status)
+                    .orElseThrow(
+                            () -> new NodeUnavailableException("no node is usable at the moment: " + nodes.reasons()));
+            if (!best.ready()) {
+                throw behind("the node is still catching up with the chain");
+            }
+            long height = Math.max(best.height(), reader.followedHeight(network.hash()));
+            if (tip.height() < height) {
+                throw behind("the books are at height " + tip.height() + " of " + height);
+            }
+            return best;
+        }
+    }
+}

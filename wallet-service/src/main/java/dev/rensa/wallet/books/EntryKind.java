@@ -1,0 +1,43 @@
+package dev.rensa.wallet.books;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Why a balance changed. */
+public enum EntryKind {
+    /** Coins or a lot of the genesis. */
+    ALLOCATION(1),
+    /** Coins that were paid or received. */
+    PAYMENT(2),
+    FEE(3),
+    /** Subsidy and fees of a block. */
+    REWARD(4),
+    ISSUE(5),
+    TRANSFER(6),
+    REDEEM(7),
+    RECLAIM(8),
+    /** What was left of a lot at the end of its last day. */
+    EXPIRY(9);
+
+    private static final List<EntryKind> ALL = List.of(values());
+
+    private final int number;
+
+    EntryKind(int number) {
+        this.number = number;
+    }
+
+    public static EntryKind ofNumber(int number) {
+        return ALL.get(number - 1);
+    }
+
+    /** The value in the database. */
+    public int number() {
+        return number;
+    }
+
+    /** The name in the API. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

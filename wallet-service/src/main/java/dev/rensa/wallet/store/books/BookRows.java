@@ -1,0 +1,87 @@
+package dev.rensa.wallet.store.books;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.books.BookBlock;
+import dev.rensa.wallet.books.BookKey;
+import dev.rensa.wallet.books.BookReader;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What the readers and writers of the books share. */
+final class BookRows {
+
+    static final String SELECT_BLOCK = "SELECT height, hash, at FROM book_block";
+
+    private static final byte[] COINS = new byte[0];
+
+    /**
+     * A book with its last entry before a place, and its next one. The subqueries have no equality and sort by both
+     * columns. Otherwise PostgreSQL may read all entries in the order of their places, until it finds one of the book.
+     */
+    private static final String BOOKS = """
+        SELECT id, account, asset, last_day,
+            (SELECT balance FROM book_entry AS e WHERE e.book >= b.id AND (e.book, e.place) < (b.id + 0, ?)
+                ORDER BY e.book DESC, e.place DESC LIMIT 1) AS balance,
+            (SELECT place FROM book_entry AS e WHERE e.book <= b.id AND (e.book, e.place) >= (b.id + 0, ?)
+                ORDER BY e.book, e.place LIMIT 1) AS next_place
+        FROM book AS b WHERE asset = ? AND last_day >= ? AND account IN\s""";
+
+    private BookRows() {}
+
+    /** See {@link BookReader#books}. */
+    static List<BookReader.OpenBook> books(
+            Sql sql, Collection<PublicKey> accounts, @Nullable AssetId asset, Day firstDay, long place)
+            throws SQLException {
+        List<BookReader.OpenBook> books = new ArrayList<>();
+        for (List<byte[]> keys :
+                Sql.chunks(accounts.stream().map(PublicKey::toBytes).toList())) {
+            books.addAll(sql.query(
+                    BOOKS + Sql.placeholders(keys.size()),
+                    row -> new BookReader.OpenBook(
+                            row.getInt("id"),
+                            new BookKey(PublicKey.of(row.getBytes("account")), asset, new Day(row.getInt("last_day"))),
+                            row.getLong("balance"),
+                            Objects.requireNonNullElse(Sql.nullableLong(row, "next_place"), Long.MAX_VALUE)),
+                    place,
+                    place,
+                    bytes(asset),
+                    firstDay.number(),
+                    keys));
+        }
+        return books;
+    }
+
+    static byte[] bytes(@Nullable AssetId asset) {
+        return asset == null ? COINS : asset.toBytes();
+    }
+
+    /** Reads height, hash and time from the first three columns. */
+    static BookBlock readBlock(ResultSet row) throws SQLException {
+        return new BookBlock(row.getLong(1), BlockHash.of(row.getBytes(2)), row.getLong(3));
+    }
+
+    static BookBlock blockUpTo(Sql sql, long height) throws SQLException {
+        return sql.first(SELECT_BLOCK + " WHERE height <= ? ORDER BY height DESC LIMIT 1", BookRows::readBlock, height)
+                .orElse(BookBlock.NONE);
+    }
+
+    static Optional<FollowedBlock> followedUpTo(Sql sql, BlockHash network, long height) throws SQLException {
+        return sql.first(
+                "SELECT height, hash FROM followed_block WHERE network = ? AND height <= ?"
+                        + " ORDER BY height DESC LIMIT 1",
+                row -> new FollowedBlock(row.getLong(1), BlockHash.fromHex(row.getString(2))),
+                network.toHex(),
+                height);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rensa.wallet.store.books;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.books.BookBlock;
+import dev.rensa.wallet.books.BookKey;
+import dev.rensa.wallet.books.BookReader;
+import dev.rensa.wallet.books.EntryKind;
+import dev.rensa.wallet.books.Posting;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the books in the caller's snapshot. */
+final class JdbcBookReader implements BookReader {
+
+    /** Has the form of the subqueries in {@link BookRows}, for the same reason. */
+    private static final String RANGE = " FROM book_entry WHERE (book, place) >= (?, ?) AND (book, place) < (?, ?)"
+            + " ORDER BY book, place LIMIT ?";
+
+    private final Sql sql;
+
+    JdbcBookReader(Sql sql) {
+        this.sql = sql;
+    }
+
+    @Override
+    public Optional<BookBlock> tip(BlockHash network) {
+        return run(_ -> {
+            BookBlock tip = BookRows.blockUpTo(sql, Long.MAX_VALUE);
+            boolean isFollowed = sql.number("SELECT id FROM book_progress WHERE network = ?", network.toBytes()) > 0
+                    && BookRows.followedUpTo(sql, network, tip.height())
+                            .filter(followed -> followed.hash().equals(tip.hash()))
+                            .isPresent();
+            return isFollowed ? Optional.of(tip) : Optional.empty();
+        });
+    }
+
+    @Override
+    public long followedHeight(BlockHash network) {
+        return run(_ -> BookRows.followedUpTo(sql, network, Long.MAX_VALUE))
+                .map(FollowedBlock::height)
+                .orElse(-1L);
+    }
+
+    @Override
+    public Optional<BookBlock> block(long height) {
+        return run(_ -> sql.first(BookRows.SELECT_BLOCK + " WHERE height = ?", BookRows::readBlock, height));
+    }
+
+    @Override
+    public Optional<BookBlock> firstBlockFrom(long timeMillis) {
+        return run(_ -> sql.first(
+                BookRows.SELECT_BLOCK + " WHERE at >= ? ORDER BY at, height LIMIT 1", BookRows::readBlock, timeMillis));
+    }
+
+    @Override
+    public Optional<Map<PublicKey, Integer>> accounts(WalletId wallet, @Nullable Integer index) {
+        record Row(PublicKey key, int index, boolean isCovered) {}
+        List<Row> rows = run(_ -> sql.query(
+                "SELECT public_key, account_index, coverage, unsearched FROM account JOIN wallet ON id = wallet_id"
+                        + " WHERE wallet_id = ? AND account_index BETWEEN ? AND ?",
+                row -> new Row(
+                        PublicKey.fromHex(row.getString("public_key")),
+                        row.getInt("account_index"),
+                        Objects.equals(Sql.nullableLong(row, "coverage"), (long) BookCoverage.COMPLETE)
+                                && (index != null || row.getInt("unsearched") == 0)),
+                wallet.value(),
+                index == null ? 0 : index,
+                index == null ? Wallet.MAX_ACCOUNTS : index));
+        return !rows.isEmpty() && rows.stream().allMatch(Row::isCovered)
+                ? Optional.of(rows.stream().collect(Collectors.toMap(Row::key, Row::index)))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<OpenBook> books(Collection<PublicKey> accounts, @Nullable AssetId asset, Day firstDay, long place) {
+        return run(_ -> BookRows.books(sql, accounts, asset, firstDay, place));
+    }
+
+    @Override
+    public List<BookEntry> entries(OpenBook book, long fromPlace, long untilPlace, int limit) {
+        return run(_ -> sql.query(
+                "SELECT place, kind, amount, counterparty, transaction_id, memo, (SELECT at FROM book_block"
+                        + " WHERE height = place / " + Posting.PLACES_PER_BLOCK + ") AS at" + RANGE,
+                row -> new BookEntry(posting(row, book.key()), row.getLong("at")),
+                List.of(book.id(), fromPlace, book.id(), untilPlace, limit)));
+    }
+
+    @Override
+    public long count(OpenBook book, long fromPlace, long untilPlace, long limit) {
+        return run(_ -> sql.number(
+                "SELECT COUNT(*) FROM (SELECT 1" + RANGE + ") AS entries",
+                List.of(book.id(), fromPlace, book.id(), untilPlace, limit)));
+    }
+
+    private static Posting posting(ResultSet row, BookKey book) throws SQLException {
+        byte[] other = row.getBytes("counterparty");
+        byte[] transaction = row.getBytes("transaction_id");
+        return new Posting(
+                row.getLong("place"),
+                book,
+                EntryKind.ofNumber(row.getInt("kind")),
+                row.getLong("amount"),
+                other == null ? null : PublicKey.of(other),
+                transaction == null ? null : TransactionId.of(transaction),
+                row.getString("memo"));
+    }
+
+    private <T> T run(Database.Call<T> call) {
+        try {
+            return call.with(sql);
+        } catch (SQLException e) {
+            throw new DatabaseException("the wallet's database does not answer: " + e.getMessage(), e);
+        }
+    }
+}

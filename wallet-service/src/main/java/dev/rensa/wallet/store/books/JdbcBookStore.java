@@ -1,0 +1,211 @@
+package dev.rensa.wallet.store.books;
+
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Database;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.books.BookBlock;
+import dev.rensa.wallet.books.BookProgress;
+import dev.rensa.wallet.books.BookReader;
+import dev.rensa.wallet.books.BookStore;
+import dev.rensa.wallet.books.Posting;
+import dev.rensa.wallet.transfer.FollowedBlock;
+import dev.rensa.wallet.transfer.TransferStore;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Writes the books. Each write first replaces the token of the progress, which also locks its row. */
+@Singleton
+public final class JdbcBookStore implements BookStore {
+
+    /** The latest blocks are kept without entries too. They tell what is final, and where a reorganisation began. */
+    private static final int LATEST_BLOCKS = TransferStore.MAX_FOLLOWED_BLOCKS;
+
+    private static final String INSERT_BLOCK =
+            Sql.insert("book_block", "height, hash, at") + " ON CONFLICT (height) DO NOTHING";
+
+    /** The first term lets both databases use the index of uncovered accounts. */
+    private static final String WITH_COVERAGE = " WHERE coverage > 0 AND coverage = ";
+
+    private final Database database;
+
+    public JdbcBookStore(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public Optional<FollowedBlock> followedTip(BlockHash network) {
+        return database.snapshot(sql -> BookRows.followedUpTo(sql, network, Long.MAX_VALUE));
+    }
+
+    @Override
+    public Optional<BookProgress> progress(BlockHash network) {
+        return database.snapshot(sql -> {
+            BookBlock tip = BookRows.blockUpTo(sql, Long.MAX_VALUE);
+            return sql.first(
+                    "SELECT search_height, search_hash, search_at, token FROM book_progress WHERE network = ?",
+                    row -> new BookProgress(
+                            row.getLong("token"), tip, row.getObject(1) == null ? null : BookRows.readBlock(row)),
+                    network.toBytes());
+        });
+    }
+
+    @Override
+    public void startOver(BlockHash network) {
+        database.write(sql -> {
+            sql.update(
+                    "INSERT INTO book_progress (id, network, token) VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE"
+                            + " SET network = excluded.network, token = excluded.token, search_height = NULL",
+                    network.toBytes(),
+                    ThreadLocalRandom.current().nextLong());
+            // Readers begin with the blocks too, so none sees tables of which only some are empty.
+            for (String table : List.of("book_block", "book_entry", "book")) {
+                sql.update(database.dialect().truncate(table));
+            }
+            cover(sql, BookCoverage.COMPLETE, " WHERE coverage IS NULL");
+            cover(sql, BookCoverage.COMPLETE, " WHERE coverage > 0");
+        });
+    }
+
+    @Override
+    public BookBlock blockUpTo(long height) {
+        return database.snapshot(sql -> BookRows.blockUpTo(sql, height));
+    }
+
+    @Override
+    public Set<PublicKey> covered(Collection<PublicKey> keys, boolean inSearch) {
+        return Set.copyOf(database.query(
+                "SELECT public_key FROM account WHERE coverage + 0 = ? AND public_key IN "
+                        + Sql.placeholders(keys.size()),
+                row -> PublicKey.fromHex(row.getString(1)),
+                inSearch ? BookCoverage.SEARCHING : BookCoverage.COMPLETE,
+                keys.stream().map(PublicKey::toHex).toList()));
+    }
+
+    @Override
+    public void append(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
+        write(progress, sql -> {
+            insert(sql, blocks);
+            EntryWriter.write(sql, postings);
+            sql.update(
+                    "DELETE FROM book_block WHERE height > ? AND height <= ? AND (SELECT place FROM book_entry"
+                            + " WHERE place >= height * ? AND place < (height + 1) * ? LIMIT 1) IS NULL",
+                    Math.max(0, progress.tip().height() - LATEST_BLOCKS),
+                    blocks.getLast().height() - LATEST_BLOCKS,
+                    Posting.PLACES_PER_BLOCK,
+                    Posting.PLACES_PER_BLOCK);
+        });
+    }
+
+    @Override
+    public void rewind(BookProgress progress, BookBlock fork) {
+        write(progress, sql -> {
+            sql.update("DELETE FROM book_block WHERE height > ?", fork.height());
+            sql.updateWithFreshPlan("DELETE FROM book_entry WHERE place >= ?", Posting.firstPlace(fork.height() + 1));
+            BookBlock searched = progress.searched();
+            if (searched != null && searched.height() > fork.height()) {
+                setSearched(sql, fork);
+            }
+        });
+    }
+
+    @Override
+    public void skipTo(BookProgress progress, BookBlock block) {
+        write(progress, sql -> {
+            insert(sql, List.of(block));
+            sql.update("UPDATE account SET coverage = NULL WHERE coverage = " + BookCoverage.COMPLETE);
+        });
+    }
+
+    @Override
+    public List<NewAccount> unchecked(int limit) {
+        return database.query(
+                "SELECT public_key, account_index, (SELECT 1 FROM wallet_secret WHERE wallet_id = account.wallet_id)"
+                        + " FROM account WHERE coverage IS NULL ORDER BY created_at LIMIT ?",
+                row -> new NewAccount(PublicKey.fromHex(row.getString(1)), row.getInt(2) > 0 && row.getInt(3) == 1),
+                limit);
+    }
+
+    @Override
+    public void check(BookProgress progress, List<PublicKey> unused, List<PublicKey> used) {
+        String update = "UPDATE account SET coverage = ? WHERE public_key = ?";
+        write(progress, sql -> {
+            sql.batch(update, unused, key -> Sql.values(BookCoverage.COMPLETE, key.toHex()));
+            sql.batch(update, used, key -> Sql.values(BookCoverage.WAITING, key.toHex()));
+        });
+    }
+
+    @Override
+    public boolean beginSearch(BookProgress progress) {
+        if (database.number("SELECT 1 FROM account" + WITH_COVERAGE + BookCoverage.WAITING + " LIMIT 1") == 0) {
+            return false;
+        }
+        write(progress, sql -> {
+            cover(sql, BookCoverage.SEARCHING, WITH_COVERAGE + BookCoverage.WAITING);
+            setSearched(sql, BookBlock.NONE);
+        });
+        return true;
+    }
+
+    @Override
+    public void appendFound(BookProgress progress, List<BookBlock> blocks, List<Posting> postings) {
+        Set<Long> used = postings.stream().map(Posting::height).collect(Collectors.toSet());
+        write(progress, sql -> {
+            insert(
+                    sql,
+                    blocks.stream()
+                            .filter(block -> used.contains(block.height()))
+                            .toList());
+            EntryWriter.write(sql, postings);
+            if (blocks.isEmpty() || blocks.getLast().height() == progress.tip().height()) {
+                cover(sql, BookCoverage.COMPLETE, WITH_COVERAGE + BookCoverage.SEARCHING);
+                sql.update("UPDATE book_progress SET search_height = NULL");
+            } else {
+                setSearched(sql, blocks.getLast());
+            }
+        });
+    }
+
+    @Override
+    public <T> T read(Function<BookReader, T> work) {
+        return database.snapshot(sql -> work.apply(new JdbcBookReader(sql)));
+    }
+
+    private void write(BookProgress progress, Database.Statements statements) {
+        database.write(sql -> {
+            if (sql.update(
+                            "UPDATE book_progress SET token = ? WHERE token = ?",
+                            ThreadLocalRandom.current().nextLong(),
+                            progress.token())
+                    == 1) {
+                statements.with(sql);
+            }
+        });
+    }
+
+    private static void cover(Sql sql, int coverage, String where) throws SQLException {
+        sql.update("UPDATE account SET coverage = " + coverage + where);
+    }
+
+    private static void insert(Sql sql, List<BookBlock> blocks) throws SQLException {
+        sql.batch(
+                INSERT_BLOCK,
+                blocks,
+                block -> Sql.values(block.height(), block.hash().toBytes(), block.atMillis()));
+    }
+
+    private static void setSearched(Sql sql, BookBlock block) throws SQLException {
+        sql.update(
+                "UPDATE book_progress SET search_height = ?, search_hash = ?, search_at = ?",
+                block.height(),
+                block.hash().toBytes(),
+                block.atMillis());
+    }
+}

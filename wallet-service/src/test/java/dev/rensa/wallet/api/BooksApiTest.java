@@ -1,0 +1,128 @@
+package dev.rensa.wallet.api;
+
+import static io.restassured.RestAssured.given;
+import static io.restassured.RestAssured.when;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.mnemonic.Mnemonic;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.http.ContentType;
+import io.restassured.response.ValidatableResponse;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class BooksApiTest {
+
+    private static final String RECIPIENT = new Address("rns", PublicKey.fromHex("33".repeat(32))).toString();
+
+    FakeChain chain;
+
+    @BeforeEach
+    void waitForNodes() {
+        WalletSteps.awaitNodes();
+    }
+
+    @Test
+    void shouldCreateOneWalletPerReference() {
+        Map<String, Object> request = Map.of("label", "Hanako", "reference", "customer 1234");
+
+        List<ValidatableResponse> answers = IntStream.range(0, 4)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(4, _ -> create(request)))
+                .toList();
+
+        assertThat(answers)
+                .extracting(answer ->
+                        answer.extract().statusCode() + " " + (answer.extract().path("mnemonic") != null))
+                .containsExactlyInAnyOrder("201 true", "200 false", "200 false", "200 false");
+        String id = answers.getFirst().extract().path("id");
+        answers.forEach(answer -> answer.body("id", equalTo(id)).body("reference", equalTo("customer 1234")));
+        for (String query : List.of("reference=customer 1234", "label=Hanako", "q=hanak", "q=customer 12")) {
+            when().get("/wallets?" + query).then().body("wallets.id", contains(id));
+        }
+    }
+
+    @Test
+    void shouldRefuseAReferenceThatBelongsToOtherKeys() {
+        Map<String, Object> imported = Map.of("label", "a", "reference", "imported", "mnemonic", words());
+        create(imported).statusCode(201);
+
+        create(imported).statusCode(200);
+        create(Map.of("label", "a", "reference", "imported", "mnemonic", words()))
+                .statusCode(409)
+                .body("code", equalTo("reference-taken"));
+        create(Map.of("label", "a", "reference", "imported", "addresses", List.of(RECIPIENT)))
+                .statusCode(409);
+        create(Map.of("label", "a", "reference", "imported ")).statusCode(400);
+    }
+
+    @Test
+    void shouldAnswerForAPeriodAsJsonAndAsATable() {
+        String id = WalletSteps.wallet("books");
+        WalletSteps.fund(id, chain);
+        long funded = chain.height();
+        WalletSteps.pay(id, RECIPIENT, "=珈琲");
+        Awaitility.await().until(() -> {
+            chain.mine();
+            return "final".equals(when().get("/wallets/" + id + "/transfers").path("transfers[0].state"));
+        });
+        Instant start = Instant.ofEpochMilli(
+                chain.block(funded + 1).orElseThrow().header().timestampMillis());
+        String wallet = "/wallets/" + id;
+
+        when().get(wallet + "/balance?at=" + start)
+                .then()
+                .body("quantity", equalTo("10"))
+                .body("settled", equalTo(true));
+        when().get(wallet + "/balance?height=" + funded).then().body("amount", equalTo(1_000_000_000));
+        when().get(wallet + "/balance?at=2020-01-01&zone=Asia/Tokyo").then().body("amount", equalTo(0));
+        when().get(wallet + "/balance?height=999999").then().statusCode(404).body("code", equalTo("unknown-height"));
+        when().get(wallet + "/statement?after=nonsense").then().statusCode(400);
+        when().get(wallet + "/statement?from=" + start)
+                .then()
+                .body("opening.quantity", equalTo("10"))
+                .body("rows.quantity", contains("-1.5"))
+                .body("rows.counterparty", contains(RECIPIENT))
+                .body("closing.quantity", equalTo("8.5"))
+                .body("next", nullValue());
+        String table = when().get(wallet + "/statement.csv?zone=Asia/Tokyo&from=" + start)
+                .then()
+                .contentType(containsString("text/csv"))
+                .extract()
+                .asString();
+        assertThat(table.lines().skip(1).map(line -> line.substring(20).replace("\"", "")))
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("opening,,10,"),
+                        line -> assertThat(line).startsWith("payment,-1.5,8.5,").contains("'=珈琲," + RECIPIENT),
+                        line -> assertThat(line).startsWith("closing,,8.5,"));
+    }
+
+    private static String words() {
+        try (Mnemonic mnemonic = Mnemonic.generate(new SecureRandom(), 12)) {
+            return mnemonic.words();
+        }
+    }
+
+    private static ValidatableResponse create(Map<String, Object> body) {
+        return given().contentType(ContentType.JSON).body(body).post("/wallets").then();
+    }
+}

@@ -1,0 +1,220 @@
+package dev.rensa.wallet.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.BlockHeader;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.TransferBody;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.store.books.JdbcBookStore;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.tracking.Tracker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The books of coins, beside a chain that keeps its own balances. */
+class BooksStoryTest {
+
+    private static final PrivateKey STRANGER = PrivateKey.of(Sha256.hash(new byte[] {1}));
+    private static final PublicKey OTHER = PublicKey.fromHex("11".repeat(32));
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.development();
+    private final FakeNode node = new FakeNode("http://node", chain);
+    private WalletBench bench;
+    private Bookkeeper bookkeeper;
+    private Books books;
+
+    TestDatabase database(Path home) {
+        return TestDatabase.sqlite(home);
+    }
+
+    @BeforeEach
+    void open() {
+        open(directory);
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void shouldFollowTheChainThroughImportsReorganisationsAndARestore() throws IOException {
+        Account faucet = bench.faucet();
+        Account shop = bench.wallets().create("shop").wallet().accounts().getFirst();
+        chain.setMiner(shop.key());
+        pay(faucet, STRANGER.publicKey(), 500);
+        chain.setMiner(PublicKey.ZERO);
+        chain.submit(List.of(TransferBody.of(
+                        Genesis.networkId(chain.network()), STRANGER.publicKey(), 0, shop.key(), Amount.ofMon(200))
+                .withFee(Amount.ofMon(7))
+                .sign(STRANGER, chain.network(), new byte[32])));
+        long paidAt = chain.mine().height();
+        catchUp();
+
+        assertThat(kinds(faucet)).containsExactly("allocation", "payment");
+        assertThat(kinds(shop)).startsWith("reward").endsWith("payment");
+
+        Account late = bench.wallets()
+                .watch("late", List.of(STRANGER.publicKey()))
+                .accounts()
+                .getFirst();
+        node.setDown(true);
+        assertRefused(late, WalletProblem.BOOKS_BEHIND);
+        node.setDown(false);
+        catchUp();
+
+        assertThat(kinds(late)).containsExactly("payment", "payment", "fee");
+        assertThat(books.balanceAfter(subject(late), paidAt - 1).amount()).isEqualTo(500);
+        assertThat(books.balanceAfter(subject(late), paidAt).end().isSettled()).isFalse();
+        StatementCursor cursor =
+                books.statement(subject(late), BookPeriod.ALWAYS, null, 1).next();
+
+        chain.reorganise(1);
+        catchUp();
+
+        assertThat(kinds(late)).containsExactly("payment");
+        assertThatThrownBy(() -> books.statement(subject(late), BookPeriod.ALWAYS, cursor, 1))
+                .hasMessageContaining("chain changed");
+
+        chain.mine();
+        byte[] backup = bench.backup("correct horse battery staple");
+        bench.close();
+        open(Files.createDirectory(directory.resolve("next")));
+        catchUp();
+        bench.restore(backup, "correct horse battery staple");
+        catchUp();
+
+        assertThat(kinds(late)).containsExactly("payment", "payment", "fee");
+        assertThat(kinds(shop)).startsWith("reward").endsWith("payment");
+
+        chain.mine(10);
+        catchUp();
+        chain.reset();
+        chain.mine();
+        bench.round();
+        assertRefused(late, WalletProblem.BOOKS_BEHIND);
+        catchUp();
+
+        assertThat(kinds(late)).isEmpty();
+        assertThat(kinds(faucet)).containsExactly("allocation");
+    }
+
+    @Test
+    void shouldCountABlockWhoseTimeGoesBackWithItsParent() {
+        Account miner = bench.wallets().create("miner").wallet().accounts().getFirst();
+        long start = chain.tip().header().timestampMillis();
+        List<Block> blocks = new ArrayList<>(chain.blocks());
+        for (long offset : new long[] {1_000, 9_000, 4_000, 10_000, 11_000, 12_000}) {
+            Block parent = blocks.getLast();
+            blocks.add(new Block(
+                    new BlockHeader(
+                            parent.height() + 1,
+                            parent.hash(),
+                            Block.transactionsRoot(List.of()),
+                            Hash.ZERO,
+                            start + offset,
+                            chain.genesis().initialTarget(),
+                            miner.key(),
+                            0),
+                    List.of()));
+        }
+        chain.recall(blocks);
+        catchUp();
+        long reward = chain.genesis().subsidyAt(1).mon();
+
+        StatementPage page = books.statement(
+                subject(miner), new BookPeriod(start + 5_000, start + 10_000, ZoneOffset.UTC), null, 10);
+
+        assertThat(page.opening()).isEqualTo(reward);
+        assertThat(page.rows()).extracting(StatementRow::atMillis).containsExactly(start + 9_000, start + 9_000);
+        assertThat(page.closing()).isEqualTo(3 * reward);
+        assertThat(page.end().isSettled()).isTrue();
+    }
+
+    @Test
+    void shouldRefuseWhatDependsOnBlocksThatNoNodeHas() {
+        Account faucet = bench.faucet();
+        chain.mine(3);
+        node.joinFromSnapshot();
+        chain.mine();
+        catchUp();
+        Account shop = bench.wallets().create("shop").wallet().accounts().getFirst();
+        Account unused =
+                bench.wallets().watch("unused", List.of(OTHER)).accounts().getFirst();
+
+        pay(faucet, shop.key(), 500);
+        catchUp();
+
+        assertThat(kinds(shop)).containsExactly("payment");
+        assertThat(kinds(unused)).isEmpty();
+        assertRefused(faucet, WalletProblem.HISTORY_MISSING);
+    }
+
+    private void open(Path home) {
+        bench = new WalletBench(database(home), home, chain, List.of(node));
+        BookStore store = new JdbcBookStore(bench.database());
+        bookkeeper = new Bookkeeper(bench.nodes(), store);
+        books = new Books(
+                store,
+                bookkeeper,
+                bench.nodes(),
+                bench.engine().tracker(),
+                new Tracker.Settings(WalletBench.CONFIRMATIONS, Duration.ZERO, WalletBench.LEASE));
+    }
+
+    private void pay(Account from, PublicKey to, long mon) {
+        Transfer transfer = bench.pay(from, to, mon, null).join().transfer();
+        bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
+    }
+
+    private void catchUp() {
+        bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
+        bookkeeper.round();
+    }
+
+    /** The kinds of all rows, which must add up to the balance that the chain has. */
+    private List<String> kinds(Account account) {
+        StatementPage page = books.statement(subject(account), BookPeriod.ALWAYS, null, 1_000);
+        assertThat(page.rows().stream().mapToLong(row -> row.posting().amount()).sum())
+                .isEqualTo(page.closing())
+                .isEqualTo(chain.balance(account.key()));
+        return page.rows().stream().map(row -> row.posting().kind().code()).toList();
+    }
+
+    private void assertRefused(Account account, WalletProblem problem) {
+        assertThatThrownBy(() -> books.balanceBefore(subject(account), BookPeriod.NO_END))
+                .isInstanceOfSatisfying(
+                        BooksException.class, e -> assertThat(e.problem()).isEqualTo(problem));
+    }
+
+    private static BookSubject subject(Account account) {
+        return new BookSubject(account.wallet(), null, null);
+    }
+}
