@@ -74,6 +74,7 @@ public record BlockHeader(
      * @throws MalformedException if the form is not canonical
      */
     public static BlockHeader read(ByteReader reader) {
+        // R-H1: the version is known.
         int version = reader.readInt();
         if (!RulesVersion.isKnown(version)) {
             throw new MalformedException(

@@ -23,7 +23,7 @@ class TransactionTest {
         assertThat(decoded).isEqualTo(transaction);
         assertThat(decoded.id()).isEqualTo(transaction.id());
         assertThat(((CoinTransaction) decoded).body()).isEqualTo(((CoinTransaction) transaction).body());
-        assertThat(decoded.memo()).isEqualTo("気をつけて");
+        assertThat(((CoinTransaction) decoded).memo()).isEqualTo("気をつけて");
     }
 
     @Test
