@@ -16,8 +16,10 @@ function write() {
     const today = date.toDateString() === new Date().toDateString();
     time.textContent = date.toLocaleString(document.documentElement.lang, { dateStyle: today ? undefined : "medium", timeStyle: "short", hourCycle: "h23" });
   }
+  // A lab can move the ledger's clock ahead of the reader's.
+  const ahead = Number(document.querySelector("[data-ahead]")?.dataset.ahead ?? 0);
   for (const time of document.querySelectorAll("time[data-age]")) {
-    const text = age(Date.parse(time.dateTime));
+    const text = age(Date.parse(time.dateTime) - (time.dataset.age === "ledger" ? ahead : 0));
     if (time.textContent !== text) {
       time.textContent = text;
     }

@@ -38,9 +38,12 @@ function lines(box, shades) {
   const data = read(box);
   const tone = colour(`--branch-${color}`);
   const time = box.dataset.time !== undefined;
+  // Days of an asset are given as midnights in UTC, so that every reader sees the same dates.
+  const days = box.dataset.time === "days";
   return {
     animationDuration: 400,
-    grid: { left: 8, right: 12, top: 16, bottom: 4, containLabel: true },
+    useUTC: days,
+    grid: { left: 8, right: days ? 36 : 12, top: 16, bottom: 4, containLabel: true },
     tooltip: tooltip(shades, unit),
     xAxis: {
       type: time ? "time" : "category",
@@ -48,12 +51,13 @@ function lines(box, shades) {
       boundaryGap: kind === "bar",
       axisLine: { lineStyle: { color: shades.line } },
       axisTick: { show: false },
-      axisLabel: { color: shades.quiet, fontSize: 11, hideOverlap: true },
+      minInterval: days ? 86_400_000 : undefined,
+      axisLabel: { color: shades.quiet, fontSize: 11, hideOverlap: true, ...(days && { formatter: "{yyyy}-{MM}-{dd}" }) },
     },
     yAxis: {
       type: "value",
       splitNumber: 3,
-      scale: time,
+      scale: time && !days,
       axisLabel: { color: shades.quiet, fontSize: 11, formatter: number },
       splitLine: { lineStyle: { color: shades.line } },
     },

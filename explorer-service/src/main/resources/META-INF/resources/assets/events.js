@@ -1,5 +1,5 @@
 // One stream of events a page. It comes back by itself with the id of the last event; where it is lost, the page says so.
-import { addressOf } from "./place.js";
+import { addressOf, strict } from "./place.js";
 
 const silentMillis = 20000;
 const retryMillis = 3000;
@@ -57,7 +57,7 @@ async function doubt() {
     return;
   }
   try {
-    await fetch(addressOf("api/index"), { cache: "no-store", signal: AbortSignal.timeout(retryMillis) });
+    await fetch(addressOf("api/index"), { headers: strict, cache: "no-store", signal: AbortSignal.timeout(retryMillis) });
     heardMillis = Date.now();
   } catch {
     show(true);

@@ -3,7 +3,7 @@ import { command } from "./command.js";
 import * as doubleSpend from "./double-spend.js";
 import { refreshSoon } from "./fresh.js";
 import { NodeMap } from "./map.js";
-import { addressOf } from "./place.js";
+import { addressOf, strict } from "./place.js";
 
 const report = document.getElementById("report");
 
@@ -106,6 +106,8 @@ document.addEventListener("click", (event) => {
     post("mining", { nodes: [button.closest("tr").dataset.node], action: mining });
   } else if (behaviour) {
     post("validators", { node: button.closest("tr").dataset.node, behaviour });
+  } else if (button.dataset.step) {
+    post("clock", { [button.dataset.step]: 1 });
   } else if (a && b) {
     post("links", { a, b, heal: true });
   } else if (story) {
@@ -126,6 +128,12 @@ document.getElementById("link")?.addEventListener("submit", (event) => {
     lossy: { lossPercent: number(lossPercent) },
   }[fault.value];
   post("links", { a: a.value, b: b.value, forSeconds: number(forSeconds), ...what });
+});
+
+document.getElementById("move-clock")?.addEventListener("submit", (event) => {
+  event.preventDefault();
+  // At noon in UTC it is this date for assets in nearly every offset.
+  post("clock", { timeMillis: Date.parse(`${event.target.elements.day.value}T12:00:00Z`) });
 });
 
 document.getElementById("begin")?.addEventListener("submit", (event) => {
@@ -151,7 +159,7 @@ function row({ confirmations, nakamoto, rosenfeld }) {
 }
 
 async function odds(query) {
-  const answer = await fetch(addressOf(`api/lab/odds?${query}`));
+  const answer = await fetch(addressOf(`api/lab/odds?${query}`), { headers: strict });
   const said = await answer.json();
   if (!answer.ok) {
     tell(said.detail, true);

@@ -5,18 +5,14 @@ import dev.rensa.explorer.api.ChainParameters.Height;
 import dev.rensa.explorer.api.ChainParameters.HexHash;
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.ChainReader;
-import dev.rensa.explorer.api.query.HistoryCsv;
-import dev.rensa.explorer.api.query.Inputs;
-import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.BalancesInfo;
 import dev.rensa.explorer.api.view.BlockInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
-import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.service.http.ProblemException;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.DefaultValue;
@@ -26,15 +22,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
-import org.jspecify.annotations.Nullable;
 
 /** Blocks, transactions and accounts under Esplora's paths, with the project's own field names. */
 @Path("/api")
@@ -43,12 +37,10 @@ public class ChainResource {
 
     private final ChainReader chain;
     private final AccountReader accounts;
-    private final HistoryCsv table;
 
-    ChainResource(ChainReader chain, AccountReader accounts, HistoryCsv table) {
+    ChainResource(ChainReader chain, AccountReader accounts) {
         this.chain = chain;
         this.accounts = accounts;
-        this.table = table;
     }
 
     /** The 10 newest blocks, newest first. */
@@ -133,7 +125,14 @@ public class ChainResource {
     /** An account. */
     @GET
     @Path("address/{address}")
-    public AccountInfo getAccount(@PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
+    public AccountInfo getAccount(
+            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address, @Context UriInfo uri) {
+        // Today's balance would look like an answer to these parameters.
+        if (uri.getQueryParameters().containsKey("at")
+                || uri.getQueryParameters().containsKey("height")) {
+            throw ProblemException.malformed(
+                    "this call shows an account now; /api/address/{address}/balance takes `at` and `height`");
+        }
         return chain.account(address);
     }
 
@@ -154,19 +153,6 @@ public class ChainResource {
         return chain.transactionsOf(address, last);
     }
 
-    /**
-     * Transactions and rewards of an account, newest first, 25 per page.
-     *
-     * @param after {@code next} of the previous page
-     */
-    @GET
-    @Path("address/{address}/history")
-    public AccountHistoryInfo getHistory(
-            @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
-            @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after) {
-        return accounts.history(address, after);
-    }
-
     /** The balance history of an account, over its 5,000 newest transactions and rewards. */
     @GET
     @Path("address/{address}/balances")
@@ -174,21 +160,5 @@ public class ChainResource {
             @PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address,
             @QueryParam("points") @DefaultValue("200") @Min(2) @Max(1_000) int points) {
         return accounts.balances(address, points);
-    }
-
-    /** An account's whole history as a table, newest first, rewards included; at most 1,000,000 rows. */
-    @GET
-    @Path("address/{address}/txs.csv")
-    @APIResponseSchema(String.class)
-    @Produces("text/csv; charset=utf-8")
-    public Response exportTransactions(@PathParam("address") @Schema(pattern = TextFormats.ADDRESS) String address) {
-        IndexCursor cursor = chain.cursor();
-        PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        StreamingOutput rows = out -> table.write(cursor, key, out);
-        return Response.ok(rows)
-                .header(
-                        HttpHeaders.CONTENT_DISPOSITION,
-                        "attachment; filename=\"" + chain.requireAddress(address) + ".csv\"")
-                .build();
     }
 }

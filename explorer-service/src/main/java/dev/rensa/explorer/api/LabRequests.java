@@ -104,4 +104,16 @@ public final class LabRequests {
             @NodeKeys @Nullable List<String> attackers,
             @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer confirmations,
             @Min(1) @Max(StoryPlan.MAX_BLOCKS) @Nullable Integer attackerBlocks) {}
+
+    /**
+     * Move the ledger's clock forward. Exactly one field is given.
+     *
+     * @param days by this many days
+     * @param months by this many months, in UTC
+     * @param timeMillis to this time, milliseconds since 1970-01-01 UTC
+     */
+    public record ClockOrder(
+            @Min(1) @Max(3_650) @Nullable Integer days,
+            @Min(1) @Max(120) @Nullable Integer months,
+            @Min(0) @Max(4_102_444_800_000L) @Nullable Long timeMillis) {}
 }

@@ -6,6 +6,7 @@ import dev.rensa.explorer.api.LabRequests.MiningRequest;
 import dev.rensa.explorer.api.LabRequests.SplitRequest;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.query.LabReader;
+import dev.rensa.explorer.api.query.LedgerTime;
 import dev.rensa.explorer.api.view.LabInfo;
 import dev.rensa.explorer.api.view.OddsInfo;
 import dev.rensa.explorer.api.view.OrdersInfo;
@@ -31,12 +32,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +55,10 @@ public class LabResource {
 
     private final LabCommands orders;
     private final LabReader reader;
+    private final LedgerTime clock;
 
-    LabResource(LabCommands orders, LabReader reader) {
+    LabResource(LabCommands orders, LabReader reader, LedgerTime clock) {
+        this.clock = clock;
         this.orders = orders;
         this.reader = reader;
     }
@@ -188,6 +194,49 @@ public class LabResource {
             throw LabReader.noLab("This node has no lab");
         }
         return done(orders.sendAll(List.of(node), it -> it.behave(behaviour)), List.of());
+    }
+
+    /** Moves the ledger's clock of all validators with a lab forward. It cannot be moved back. */
+    @POST
+    @Path("clock")
+    @APIResponse(responseCode = "200")
+    @APIResponse(responseCode = "409", description = CONFLICT)
+    @Administrative
+    public OrdersInfo moveClock(@NotNull @Valid LabRequests.ClockOrder body) {
+        long timeMillis = timeOf(body, clock.nowMillis());
+        List<NodeView> validators = orders.withLab().stream()
+                .filter(node -> node.report()
+                        .filter(it -> "validator".equals(it.status().role()))
+                        .isPresent())
+                .toList();
+        if (validators.isEmpty()) {
+            throw LabReader.noLab("No reachable validator has a lab");
+        }
+        // All get the same time, so a node that has learnt it from a peer does not move twice.
+        return done(orders.sendAll(validators, node -> node.moveClock(timeMillis)), List.of());
+    }
+
+    private static long timeOf(LabRequests.ClockOrder order, long nowMillis) {
+        if (Stream.of(order.days(), order.months(), order.timeMillis())
+                        .filter(Objects::nonNull)
+                        .count()
+                != 1) {
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_BODY, "Give exactly one of days, months and timeMillis.");
+        }
+        Instant now = Instant.ofEpochMilli(nowMillis);
+        long timeMillis = Objects.requireNonNullElse(
+                order.timeMillis(),
+                now.atOffset(ZoneOffset.UTC)
+                        .plusMonths(Objects.requireNonNullElse(order.months(), 0))
+                        .plusDays(Objects.requireNonNullElse(order.days(), 0))
+                        .toInstant()
+                        .toEpochMilli());
+        if (timeMillis <= nowMillis) {
+            throw new ProblemException(
+                    ExplorerProblem.OUT_OF_RANGE, "The ledger's clock moves only forward, and it is at " + now + ".");
+        }
+        return timeMillis;
     }
 
     private OrdersInfo done(List<OrderReport> reports, List<String> bridges) {

@@ -7,7 +7,6 @@ import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.codec.MalformedException;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import jakarta.ws.rs.Consumes;
@@ -84,10 +83,10 @@ public class WaitingResource {
     @APIResponse(responseCode = "429", description = "The sender has too many waiting transactions.")
     public String submitTransaction(@Schema(pattern = "^\\s*([0-9a-fA-F]{2})+\\s*$") String hex) {
         String digits = hex.strip();
-        if (digits.length() > 2 * CoinTransaction.MAX_BYTES) {
+        if (digits.length() > 2 * Transaction.LARGEST_BYTES) {
             throw new ProblemException(
                     ExplorerProblem.SIZE_LIMIT,
-                    "A transaction has at most " + 2 * CoinTransaction.MAX_BYTES + " hexadecimal digits.");
+                    "A transaction has at most " + 2 * Transaction.LARGEST_BYTES + " hexadecimal digits.");
         }
         try {
             return nodes.submit(Transaction.decode(HexFormat.of().parseHex(digits)))

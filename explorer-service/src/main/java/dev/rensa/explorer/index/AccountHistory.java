@@ -19,7 +19,13 @@ public interface AccountHistory {
      *
      * @param before place of the last entry of the previous page; {@link #END} for the first page
      */
-    Page page(PublicKey key, long before, int limit);
+    Page page(PublicKey key, EntryFilter filter, long before, int limit);
+
+    /** Entries that may have changed a balance, oldest first. The limit is exceeded to complete the last block. */
+    List<AccountEntry> oldestChanges(PublicKey key, EntryFilter filter, int limit);
+
+    /** An account's coins in mon after a block, 0 or higher. */
+    long balance(PublicKey key, long height);
 
     /** A consistent snapshot of the account and its newest entries; empty if it has no activity. */
     Optional<Account> account(PublicKey key, int limit);

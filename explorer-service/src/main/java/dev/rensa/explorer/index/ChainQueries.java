@@ -1,5 +1,7 @@
 package dev.rensa.explorer.index;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -55,4 +57,16 @@ public interface ChainQueries {
 
     /** Transactions of which the id begins with the given hexadecimal digits, 1 to 64 in lower case. */
     List<TransactionId> transactionsByPrefix(String hexPrefix, int limit);
+
+    /** The definition of an asset that the index has seen. */
+    Optional<AssetDefinition> definition(AssetId id);
+
+    /** The newest transactions that have this memo, or an operation with it. */
+    List<IndexedTransaction> withMemo(String memo, int limit);
+
+    /** Some transactions with a memo that begins with a text, newest first. */
+    List<IndexedTransaction> withMemoPrefix(String prefix, int limit);
+
+    /** The height of the last block that is dated before a time; −1 if block 0 is not. */
+    long heightBefore(long timeMillis);
 }

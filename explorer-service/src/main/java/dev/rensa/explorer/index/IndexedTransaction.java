@@ -2,6 +2,7 @@ package dev.rensa.explorer.index;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.transaction.Transaction;
 
 /**
@@ -14,8 +15,9 @@ import dev.rensa.protocol.transaction.Transaction;
 public record IndexedTransaction(
         Transaction transaction, BlockHash block, long height, int position, long timestampMillis) {
 
-    /** Whether an account sent or received it. */
+    /** Whether an account sent it, or received coins by it. */
     public boolean concerns(PublicKey key) {
-        return transaction.sender().equals(key) || transaction.recipient().equals(key);
+        return Effect.of(transaction).stream()
+                .anyMatch(effect -> effect.account().equals(key));
     }
 }

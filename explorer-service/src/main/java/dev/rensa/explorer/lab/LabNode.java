@@ -25,6 +25,9 @@ public interface LabNode extends AutoCloseable {
     /** Lets its validator lie, or ends that. */
     LabView behave(ValidatorBehaviour behaviour) throws NodeRefusalException;
 
+    /** Moves its ledger clock forward to a time. */
+    void moveClock(long timeMillis) throws NodeRefusalException;
+
     void startMining() throws NodeRefusalException;
 
     /**

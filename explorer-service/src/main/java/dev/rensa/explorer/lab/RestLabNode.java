@@ -1,6 +1,7 @@
 package dev.rensa.explorer.lab;
 
 import dev.rensa.protocol.api.BehaviourRequest;
+import dev.rensa.protocol.api.ClockRequest;
 import dev.rensa.protocol.api.LabView;
 import dev.rensa.protocol.api.LinkFaultRequest;
 import dev.rensa.protocol.api.MineRequest;
@@ -72,6 +73,11 @@ public final class RestLabNode implements LabNode {
     @Override
     public LabView behave(ValidatorBehaviour behaviour) throws NodeRefusalException {
         return calls.await(() -> validatorApi.behave(new BehaviourRequest(behaviour.word())));
+    }
+
+    @Override
+    public void moveClock(long timeMillis) throws NodeRefusalException {
+        calls.await(() -> validatorApi.moveClock(new ClockRequest(timeMillis)));
     }
 
     @Override

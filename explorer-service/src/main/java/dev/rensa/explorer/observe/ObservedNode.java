@@ -15,6 +15,7 @@ import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.service.node.RemoteNode;
 import java.net.URI;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.Optional;
  * <p>An empty answer always means that the node looked and does not have it. A node that cannot know, because it joined from a
  * snapshot above what was asked for, is a {@link BelowBaseException}: then another node has to be asked.
  */
-public interface ObservedNode extends RemoteNode {
+public interface ObservedNode extends RemoteNode, RemoteAssets {
 
     /** Base address that the calls go to. */
     URI url();

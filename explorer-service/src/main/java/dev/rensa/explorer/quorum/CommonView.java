@@ -72,4 +72,19 @@ public record CommonView(ValidatorsView newest, Map<String, ValidatorsView> byNo
                         .add(node)));
         return List.copyOf(byValidator.values());
     }
+
+    /** What each node says about the rules, by its key. Nodes that know only rules 1 say nothing. */
+    public Map<String, ValidatorsView.RulesView> rulesByNode() {
+        Map<String, ValidatorsView.RulesView> said = new LinkedHashMap<>();
+        byNode.forEach((node, view) -> Optional.ofNullable(view.rules()).ifPresent(rules -> said.put(node, rules)));
+        return said;
+    }
+
+    /** The rules, by the node with the newest final block among those that report any. */
+    public Optional<ValidatorsView.RulesView> rules() {
+        return byNode.values().stream()
+                .filter(view -> view.rules() != null)
+                .max(BY_PROGRESS)
+                .map(ValidatorsView::rules);
+    }
 }

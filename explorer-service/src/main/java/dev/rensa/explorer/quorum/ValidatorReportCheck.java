@@ -15,6 +15,7 @@ final class ValidatorReportCheck {
 
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
     private static final int MAX_EVIDENCE = 1_000;
+    private static final int MAX_OLD_NODES = 1_024;
     private static final int MAX_PROBLEM_CHARACTERS = 2_000;
 
     private ValidatorReportCheck() {}
@@ -30,7 +31,19 @@ final class ValidatorReportCheck {
                 && evidence != null
                 && evidence.size() <= MAX_EVIDENCE
                 && evidence.stream().allMatch(ValidatorReportCheck::isEvidence)
+                && isRules(view.rules())
                 && (problem == null || problem.length() <= MAX_PROBLEM_CHARACTERS);
+    }
+
+    private static boolean isRules(ValidatorsView.@Nullable RulesView rules) {
+        return rules == null
+                || (rules.armed() != null
+                        && rules.armed().size() <= Validators.MAX_SIZE
+                        && rules.armed().stream().allMatch(ValidatorReportCheck::isKey)
+                        && rules.tooOld() != null
+                        && rules.tooOld().size() <= MAX_OLD_NODES
+                        && rules.tooOld().stream()
+                                .allMatch(old -> old != null && isKey(old.nodeKey()) && old.agent() != null));
     }
 
     private static boolean isValidator(@Nullable ValidatorView validator) {

@@ -3,6 +3,7 @@ package dev.rensa.explorer.store;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
+import java.util.HashMap;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -31,5 +32,30 @@ public final class ExplorerDatabase extends Database {
                 + ", and start the explorer again; it rebuilds its index.";
         Schema.requireNotNewer(flyway, incompatible);
         Schema.migrate(flyway, incompatible);
+        Schema.migrate(additions(flyway), incompatible);
+    }
+
+    /**
+     * Migrations that older versions can ignore. They have their own history table, because a released version refuses
+     * to start if it finds an unknown migration in its table, and a rollback would fail.
+     */
+    private static Flyway additions(Flyway flyway) {
+        Map<String, String> placeholders =
+                new HashMap<>(flyway.getConfiguration().getPlaceholders());
+        placeholders.put(
+                "is_coin", isCoin(new ExplorerDatabase(flyway.getConfiguration().getDataSource()).dialect()));
+        return Flyway.configure(flyway.getConfiguration().getClassLoader())
+                .configuration(flyway.getConfiguration())
+                .table("flyway_additions_history")
+                .sqlMigrationSuffixes(".ddl")
+                .placeholders(placeholders)
+                .baselineOnMigrate(true)
+                .baselineVersion("0")
+                .load();
+    }
+
+    /** The condition for a transaction of version 1. A partial index serves only queries that repeat its literal. */
+    static String isCoin(Dialect dialect) {
+        return "substr(raw, 1, 1) = " + (dialect == Dialect.SQLITE ? "x'01'" : "decode('01', 'hex')");
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
 import dev.rensa.explorer.index.AccountHistory;
+import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.index.IndexedTransaction;
@@ -12,18 +13,20 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Merges an account's transactions and rewards by their place on the chain. */
 @Singleton
 public final class SqlAccountHistory implements AccountHistory {
 
     private static final String REWARDS = "SELECT " + Rows.BLOCK_COLUMNS
-            + ", subsidy + fees AS reward FROM block WHERE miner = ? AND height > 0 AND height < ?"
-            + " ORDER BY height DESC LIMIT ?";
+            + ", subsidy + fees AS reward FROM block WHERE miner = ? AND height >= ? AND height < ? ORDER BY height ";
+
+    /** Entries that a past balance reads at once. */
+    private static final int PAGE = 1_000;
 
     private final Database database;
 
@@ -34,8 +37,8 @@ public final class SqlAccountHistory implements AccountHistory {
     private record Placed(long place, AccountEntry entry) {}
 
     @Override
-    public Page page(PublicKey key, long before, int limit) {
-        List<Placed> placed = database.snapshot(sql -> entries(sql, key, before, limit));
+    public Page page(PublicKey key, EntryFilter filter, long before, int limit) {
+        List<Placed> placed = database.snapshot(sql -> entries(sql, key, filter, before, limit));
         return new Page(
                 placed.stream().map(Placed::entry).toList(),
                 placed.isEmpty() ? END : placed.getLast().place());
@@ -50,7 +53,7 @@ public final class SqlAccountHistory implements AccountHistory {
             if (height.isEmpty() || found.isEmpty()) {
                 return Optional.empty();
             }
-            List<AccountEntry> entries = entries(sql, key, END, limit + 1).stream()
+            List<AccountEntry> entries = entries(sql, key, EntryFilter.COINS, END, limit + 1).stream()
                     .map(Placed::entry)
                     .toList();
             return Optional.of(new Account(
@@ -61,27 +64,87 @@ public final class SqlAccountHistory implements AccountHistory {
         });
     }
 
-    private static List<Placed> entries(Sql sql, PublicKey key, long before, int limit) throws SQLException {
-        List<Placed> entries = new ArrayList<>();
-        for (IndexedTransaction mined : SqlChainQueries.transactionsOf(sql, key, before, limit)) {
-            entries.add(new Placed(Place.of(mined.height(), mined.position()), new Transfer(mined)));
-        }
-        entries.addAll(rewards(sql, key, before, limit));
-        return entries.stream()
-                .sorted(Comparator.comparingLong(Placed::place).reversed())
+    @Override
+    public List<AccountEntry> oldestChanges(PublicKey key, EntryFilter filter, int limit) {
+        return database.snapshot(sql -> {
+            List<AccountEntry> first = oldest(sql, key, filter, limit);
+            if (first.size() < limit) {
+                return first;
+            }
+            long last = first.getLast().height();
+            return Stream.concat(
+                            first.stream().filter(entry -> entry.height() < last),
+                            oldest(sql, key, filter.between(last, last), Integer.MAX_VALUE).stream())
+                    .toList();
+        });
+    }
+
+    @Override
+    public long balance(PublicKey key, long height) {
+        return database.snapshot(sql -> {
+            // This comes first, in the same order as in a rebuild.
+            long tip = sql.number("SELECT height FROM index_cursor");
+            BalanceMarks.Mark mark = BalanceMarks.above(sql, key, height);
+            EntryFilter later = EntryFilter.COINS.between(height + 1, Math.min(tip, mark.height() - 1));
+            long balance = mark.balance();
+            List<Placed> page = entries(sql, key, later, END, PAGE);
+            while (!page.isEmpty()) {
+                balance -= page.stream()
+                        .mapToLong(placed -> placed.entry().changeOf(key))
+                        .sum();
+                page = page.size() < PAGE
+                        ? List.of()
+                        : entries(sql, key, later, page.getLast().place(), PAGE);
+            }
+            return balance;
+        });
+    }
+
+    private List<Placed> entries(Sql sql, PublicKey key, EntryFilter filter, long before, int limit)
+            throws SQLException {
+        return merged(
+                        new EntryQuery(database.dialect(), key, filter).newest(sql, before, limit),
+                        rewards(sql, key, filter, before, "DESC", limit))
+                .reversed()
+                .stream()
                 .limit(limit)
                 .toList();
     }
 
-    private static List<Placed> rewards(Sql sql, PublicKey key, long before, int limit) throws SQLException {
+    private List<AccountEntry> oldest(Sql sql, PublicKey key, EntryFilter filter, int limit) throws SQLException {
+        return merged(
+                        new EntryQuery(database.dialect(), key, filter).oldestChanges(sql, limit),
+                        rewards(sql, key, filter, END, "ASC", limit))
+                .stream()
+                .limit(limit)
+                .map(Placed::entry)
+                .toList();
+    }
+
+    private static List<Placed> merged(List<IndexedTransaction> transactions, List<Placed> rewards) {
+        return Stream.concat(
+                        transactions.stream()
+                                .map(mined ->
+                                        new Placed(Place.of(mined.height(), mined.position()), new Transfer(mined))),
+                        rewards.stream())
+                .sorted(Comparator.comparingLong(Placed::place))
+                .toList();
+    }
+
+    private static List<Placed> rewards(
+            Sql sql, PublicKey key, EntryFilter filter, long before, String order, int limit) throws SQLException {
+        if (!filter.coins() || filter.memo() != null || filter.counterparty() != null) {
+            return List.of();
+        }
         return sql.query(
-                REWARDS,
+                REWARDS + order + " LIMIT ?",
                 row -> {
                     IndexedBlock block = Rows.block(row);
                     return new Placed(Place.ofReward(block.height()), new Reward(block, row.getLong("reward")));
                 },
                 key.toBytes(),
-                before == END ? END : Place.height(before),
+                Math.max(1, filter.fromHeight()),
+                Math.min(Place.height(before), filter.toHeight() + 1),
                 limit);
     }
 }

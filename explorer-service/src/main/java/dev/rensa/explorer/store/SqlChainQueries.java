@@ -1,23 +1,27 @@
 package dev.rensa.explorer.store;
 
 import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.explorer.index.IndexedMiner;
 import dev.rensa.explorer.index.IndexedTransaction;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import dev.rensa.service.database.Database;
-import dev.rensa.service.database.Sql;
 import jakarta.inject.Singleton;
-import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of the index, in SQL that works on SQLite and PostgreSQL. */
@@ -25,26 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class SqlChainQueries implements ChainQueries {
 
     private static final String BLOCKS = "SELECT " + Rows.BLOCK_COLUMNS + " FROM block ";
-    private static final String TRANSACTIONS = "SELECT " + Rows.TRANSACTION_COLUMNS
+    static final String TRANSACTIONS = "SELECT " + Rows.TRANSACTION_COLUMNS
             + " FROM transfer t JOIN block b ON b.height = t.place >> " + Place.POSITION_BITS + " ";
-
-    /** Each side is read from its own index, so a page costs as much in a long history as in a short one. */
-    private static final String HISTORY_PLACES = """
-        SELECT place FROM (
-            SELECT * FROM (
-                SELECT place FROM transfer
-                WHERE substr(raw, 6, 8) = ? AND place < ? AND substr(raw, 6, 32) = ?
-                ORDER BY place DESC LIMIT ?) AS sent
-            UNION
-            SELECT * FROM (
-                SELECT place FROM transfer
-                WHERE substr(raw, 46, 8) = ? AND place < ? AND substr(raw, 46, 32) = ?
-                ORDER BY place DESC LIMIT ?) AS received
-        ) AS places ORDER BY place DESC LIMIT ?
-        """;
-
-    private static final String HISTORY =
-            TRANSACTIONS + "WHERE t.place IN (" + HISTORY_PLACES + ") ORDER BY t.place DESC";
 
     private static final String MINERS = """
         SELECT miner, COUNT(*) AS blocks, SUM((subsidy + fees) >> 32) AS rewards_high,
@@ -56,7 +42,14 @@ public final class SqlChainQueries implements ChainQueries {
     private static final int HEX_DIGITS = 64;
     private static final int ORDER_DIGITS = 16;
 
+    /** The cache is emptied above this size. */
+    private static final int MAX_DEFINITIONS = 10_000;
+
     private final Database database;
+
+    /** An id is the hash of its definition, so an entry never becomes wrong. */
+    private final Map<AssetId, AssetDefinition> definitions = new ConcurrentHashMap<>();
+
     private volatile @Nullable StoredGenesis readGenesis;
 
     public SqlChainQueries(Database database) {
@@ -141,12 +134,8 @@ public final class SqlChainQueries implements ChainQueries {
     @Override
     public List<IndexedTransaction> transactionsOf(PublicKey key, @Nullable IndexedTransaction after, int limit) {
         long below = after == null ? Long.MAX_VALUE : Place.of(after.height(), after.position());
-        return database.snapshot(sql -> transactionsOf(sql, key, below, limit));
-    }
-
-    static List<IndexedTransaction> transactionsOf(Sql sql, PublicKey key, long below, int limit) throws SQLException {
-        List<Object> side = List.of(Rows.prefix(key), below, key.toBytes(), limit);
-        return sql.query(HISTORY, Rows::transaction, side, side, limit);
+        return database.snapshot(
+                sql -> new EntryQuery(database.dialect(), key, EntryFilter.COINS).newest(sql, below, limit));
     }
 
     @Override
@@ -198,7 +187,68 @@ public final class SqlChainQueries implements ChainQueries {
                 limit);
     }
 
-    private static byte[] bytes(String hexPrefix, char fill) {
+    @Override
+    public Optional<AssetDefinition> definition(AssetId id) {
+        if (definitions.size() > MAX_DEFINITIONS) {
+            definitions.clear();
+        }
+        Optional<AssetDefinition> found = Optional.ofNullable(definitions.get(id))
+                .or(() -> database.first(
+                        "SELECT definition FROM asset WHERE id = ?",
+                        row -> AssetDefinition.decode(row.getBytes(1)),
+                        id.toBytes()));
+        found.ifPresent(definition -> definitions.putIfAbsent(id, definition));
+        return found;
+    }
+
+    @Override
+    public List<IndexedTransaction> withMemo(String memo, int limit) {
+        return byMemo("%1$s = ? ORDER BY place DESC", List.of(Rows.utf8(memo)), limit);
+    }
+
+    @Override
+    public List<IndexedTransaction> withMemoPrefix(String prefix, int limit) {
+        byte[] lowest = Rows.utf8(prefix);
+        // No text of UTF-8 contains the byte 0xff.
+        byte[] highest = Arrays.copyOf(lowest, lowest.length + 1);
+        highest[lowest.length] = (byte) 0xff;
+        return byMemo("%1$s >= ? AND %1$s < ? ORDER BY %1$s, place", List.of(lowest, highest), limit);
+    }
+
+    private List<IndexedTransaction> byMemo(String condition, List<byte[]> bounds, int limit) {
+        String coins = "SELECT place FROM transfer WHERE " + ExplorerDatabase.isCoin(database.dialect()) + " AND "
+                + EntryQuery.HAS_MEMO + " AND " + condition.formatted(EntryQuery.MEMO);
+        String operations = "SELECT place FROM operation_memo WHERE " + condition.formatted("memo");
+        return database.query(
+                TRANSACTIONS + "WHERE t.place IN (SELECT * FROM (" + coins + " LIMIT ?) AS coins UNION SELECT * FROM ("
+                        + operations + " LIMIT ?) AS operations) ORDER BY t.place DESC LIMIT ?",
+                Rows::transaction,
+                bounds,
+                limit,
+                bounds,
+                limit,
+                limit);
+    }
+
+    @Override
+    public long heightBefore(long timeMillis) {
+        return database.snapshot(sql -> {
+            // The steps do not depend on the tip, so an answer stays the same where times of blocks can go back.
+            long count = 0;
+            for (long step = Long.highestOneBit(sql.number("SELECT height + 1 FROM index_cursor"));
+                    step > 0;
+                    step /= 2) {
+                count += step
+                        * sql.number(
+                                "SELECT COUNT(*) FROM block WHERE height = ? AND timestamp_millis < ?",
+                                count + step - 1,
+                                timeMillis);
+            }
+            return count - 1;
+        });
+    }
+
+    static byte[] bytes(String hexPrefix, char fill) {
         return HexFormat.of().parseHex(hexPrefix + String.valueOf(fill).repeat(HEX_DIGITS - hexPrefix.length()));
     }
 }

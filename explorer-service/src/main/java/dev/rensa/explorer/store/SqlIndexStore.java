@@ -80,6 +80,9 @@ public final class SqlIndexStore implements IndexStore {
                     new ConnectedBlock(block0, Work.ofTarget(block0.header().target()), Amount.ZERO);
             insertBlocks(sql, List.of(first));
             insertCursor(sql, genesis, first);
+            StoredGenesis.writeAssetEntries(sql, genesis);
+            sql.execute("DELETE FROM balance_mark");
+            new AssetIndexWriter(sql).begin(genesis, block0.header());
             return true;
         });
     }
@@ -103,6 +106,11 @@ public final class SqlIndexStore implements IndexStore {
             if (keepHeight < from.height()) {
                 undo(sql, keepHeight);
             }
+            new AssetIndexWriter(sql)
+                    .advance(
+                            from.genesis(),
+                            blocks.stream().map(ConnectedBlock::block).toList());
+            BalanceMarks.note(sql, blocks);
             insertBlocks(sql, blocks);
             insertTransactions(sql, blocks);
             AccountChanges changes = new AccountChanges();

@@ -7,9 +7,11 @@ import java.util.concurrent.TimeUnit;
 public final class Ages {
 
     private final long nowMillis;
+    private final long aheadMillis;
     private final Locale locale;
 
-    Ages(long nowMillis, Locale locale) {
+    Ages(long nowMillis, long aheadMillis, Locale locale) {
+        this.aheadMillis = aheadMillis;
         this.nowMillis = nowMillis;
         this.locale = locale;
     }
@@ -27,6 +29,11 @@ public final class Ages {
             return text("minutesAgo", seconds / 60);
         }
         return seconds < 86_400 ? text("hoursAgo", seconds / 3_600) : text("daysAgo", seconds / 86_400);
+    }
+
+    /** The age of a block's time, by the ledger's clock. */
+    public String ofLedger(long millis) {
+        return of(millis - aheadMillis);
     }
 
     private String text(String key, Object... arguments) {

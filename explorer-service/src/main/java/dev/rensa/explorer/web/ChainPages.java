@@ -1,6 +1,5 @@
 package dev.rensa.explorer.web;
 
-import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.BlockFinalityReader;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.Inputs;
@@ -26,19 +25,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of blocks, transactions and accounts, and the search that leads to them. */
+/** The pages of blocks and transactions, and the search that leads to them. */
 @Path("/")
 @Produces(MediaType.TEXT_HTML)
 public class ChainPages {
-
-    /** Number of points that fit the width of the balance chart. */
-    private static final int BALANCES = 120;
 
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
     private final PageRenderer desk;
     private final ChainReader chain;
-    private final AccountReader accounts;
+
     private final TraceReader traces;
     private final Search search;
     private final BlockFinalityReader finality;
@@ -47,14 +43,13 @@ public class ChainPages {
     ChainPages(
             PageRenderer desk,
             ChainReader chain,
-            AccountReader accounts,
             TraceReader traces,
             Search search,
             BlockFinalityReader finality,
             Pictures pictures) {
         this.desk = desk;
         this.chain = chain;
-        this.accounts = accounts;
+
         this.traces = traces;
         this.search = search;
         this.finality = finality;
@@ -106,24 +101,6 @@ public class ChainPages {
             return Pages.transaction(
                     trace, trace.transaction(), pictures.around(trace).orElse(null), reader.ages());
         });
-    }
-
-    @GET
-    @Path("address/{address}")
-    public Response account(
-            @Context HttpServerRequest request,
-            @PathParam("address") String address,
-            @QueryParam("after") @Nullable String after) {
-        return desk.page(
-                request,
-                "",
-                reader -> Pages.account(
-                        chain.account(address),
-                        accounts.balancesSinceFirstChange(address, BALANCES),
-                        after == null ? accounts.pending(address) : List.of(),
-                        accounts.history(address, after),
-                        after != null,
-                        reader.ages()));
     }
 
     /** One match leads straight to its page. */

@@ -35,9 +35,18 @@ final class Formats {
 
     /** Formats a lifetime total as coins. */
     static String coins(BigInteger mon) {
-        BigDecimal coins = new BigDecimal(mon, Amount.COIN_DECIMALS).stripTrailingZeros();
-        int decimals = Math.max(0, coins.scale());
-        return String.format(Locale.ROOT, "%,." + decimals + "f", coins);
+        return decimal(mon, Amount.COIN_DECIMALS);
+    }
+
+    /** Units with some decimals, with separators between thousands and without needless zeros. */
+    static String decimal(BigInteger units, int decimals) {
+        BigDecimal number = new BigDecimal(units, decimals).stripTrailingZeros();
+        return String.format(Locale.ROOT, "%,." + Math.max(0, number.scale()) + "f", number);
+    }
+
+    /** Date and time in UTC, to the minute. */
+    static String minute(long millis) {
+        return readable(millis).replaceFirst(":\\d\\d UTC", " UTC");
     }
 
     /** Mon as coins for a machine: without separators. */

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Rejects a page URL with an invalid parameter. The error page names the parameter. */
 public final class PageQueryFilter {
 
+    /** Browsers also send the empty fields of a form. */
+    private static final Set<String> FORM_FIELDS = Set.of("asset", "memo", "counterparty", "from", "to", "zone");
+
     private final PageRenderer desk;
     private final Routes routes;
     private final HttpRules rules;
@@ -48,6 +51,11 @@ public final class PageQueryFilter {
     private void check(Route route, MultiMap query) {
         Set<String> names = new HashSet<>(route.query().keySet());
         names.addAll(List.of("lang", "theme"));
+        // Only pages with a period have a form.
+        if (names.contains("to")) {
+            names.removeIf(
+                    name -> FORM_FIELDS.contains(name) && query.getAll(name).equals(List.of("")));
+        }
         rules.queries().check(names, query, true);
         if (query.names().stream().anyMatch("lang"::equals) && !PagePreferences.isLanguage(query.get("lang"))) {
             throw new ProblemException(ExplorerProblem.INVALID_LANG, "lang must be `en` or `ja`.");
@@ -55,5 +63,10 @@ public final class PageQueryFilter {
         if (query.names().stream().anyMatch("theme"::equals) && !PagePreferences.isTheme(query.get("theme"))) {
             throw new ProblemException(ExplorerProblem.INVALID_THEME, "theme must be `light`, `dark` or `system`.");
         }
+    }
+
+    /** The value of a form's field; null if it was left empty. */
+    static @Nullable String filled(@Nullable String value) {
+        return value == null || value.isEmpty() ? null : value;
     }
 }

@@ -4,6 +4,7 @@ import dev.rensa.explorer.api.WalletLink;
 import dev.rensa.explorer.api.query.AddressNames;
 import dev.rensa.explorer.api.query.ChainReader;
 import dev.rensa.explorer.api.query.LabReader;
+import dev.rensa.explorer.api.query.LedgerTime;
 import dev.rensa.explorer.api.query.NetworkReader;
 import dev.rensa.explorer.api.query.ValidatorsReader;
 import dev.rensa.protocol.api.Problem;
@@ -36,6 +37,7 @@ class PageRenderer {
     private final NetworkReader network;
     private final AddressNames names;
     private final WalletLink wallet;
+    private final LedgerTime clock;
 
     PageRenderer(
             ChainReader chain,
@@ -43,7 +45,9 @@ class PageRenderer {
             ValidatorsReader validators,
             NetworkReader network,
             AddressNames names,
-            WalletLink wallet) {
+            WalletLink wallet,
+            LedgerTime clock) {
+        this.clock = clock;
         this.chain = chain;
         this.lab = lab;
         this.validators = validators;
@@ -57,7 +61,7 @@ class PageRenderer {
     }
 
     Response page(HttpServerRequest request, String section, Function<Reader, TemplateInstance> page) {
-        Reader reader = Reader.of(request);
+        Reader reader = Reader.of(request).ahead(clock.aheadMillis());
         try {
             Response whole = answer(reader, section, Response.Status.OK.getStatusCode(), page.apply(reader));
             String known = request.getHeader(PageChanges.VERSION_HEADER);
@@ -94,7 +98,10 @@ class PageRenderer {
                 validators.standstill().orElse(null),
                 NetworkActivity.of(network.nodes()),
                 SampleNames.translated(names.now(), preferences.language()),
-                wallet.url().map(URI::toString).orElse(null));
+                wallet.url().map(URI::toString).orElse(null),
+                clock.hasAssets(),
+                reader.aheadMillis(),
+                clock.nowMillis());
         return preferences.respond(
                 status,
                 page.setLocale(preferences.locale()).data("shell", shell).render());

@@ -1,8 +1,12 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.query.EntryChoice;
+import dev.rensa.explorer.api.view.AccountAssetsInfo;
 import dev.rensa.explorer.api.view.AccountHistoryInfo;
 import dev.rensa.explorer.api.view.AccountInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo;
 import dev.rensa.explorer.api.view.AgreementInfo;
+import dev.rensa.explorer.api.view.AssetInfo;
 import dev.rensa.explorer.api.view.BalancesInfo;
 import dev.rensa.explorer.api.view.BlockInfo;
 import dev.rensa.explorer.api.view.FinalityInfo;
@@ -19,6 +23,7 @@ import dev.rensa.explorer.lab.StoryView;
 import dev.rensa.explorer.traffic.SampleTraffic;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.asset.StatementView;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import java.util.List;
@@ -72,6 +77,23 @@ final class Pages {
             BalancesInfo balances,
             List<TransactionInfo> pending,
             AccountHistoryInfo history,
+            boolean paged,
+            @Nullable AccountAssetsInfo held,
+            List<String> symbols,
+            EntryChoice choice,
+            Ages age);
+
+    static native TemplateInstance statement(
+            AccountStatementInfo statement, List<String> symbols, EntryChoice choice, boolean paged);
+
+    static native TemplateInstance assets(AssetInfo.AssetListInfo page, boolean paged);
+
+    static native TemplateInstance asset(
+            AssetInfo asset,
+            AssetSheet sheet,
+            List<AssetInfo.HolderInfo> holders,
+            StatementView statement,
+            AssetInfo.AssetHistoryInfo history,
             boolean paged,
             Ages age);
 

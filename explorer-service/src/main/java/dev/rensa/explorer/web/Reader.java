@@ -7,15 +7,20 @@ import io.vertx.core.http.HttpServerRequest;
  * Who reads a page.
  *
  * @param here path and query of the page
+ * @param aheadMillis how far a lab has moved the ledger's clock
  */
-record Reader(PagePreferences preferences, String here) {
+record Reader(PagePreferences preferences, String here, long aheadMillis) {
 
     static Reader of(HttpServerRequest request) {
-        return new Reader(PagePreferences.of(request), request.uri());
+        return new Reader(PagePreferences.of(request), request.uri(), 0);
+    }
+
+    Reader ahead(long millis) {
+        return new Reader(preferences, here, millis);
     }
 
     Ages ages() {
-        return new Ages(System.currentTimeMillis(), preferences.locale());
+        return new Ages(System.currentTimeMillis(), aheadMillis, preferences.locale());
     }
 
     /** This page's address without the language that it names. */

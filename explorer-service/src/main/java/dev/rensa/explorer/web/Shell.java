@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param standstill why no block becomes final although one should; absent if all is well
  * @param names public names by address
  * @param wallet address of the wallet; absent if none is configured
+ * @param assets whether the network's rules have assets
+ * @param aheadMillis how far a lab has moved the ledger's clock
+ * @param ledgerMillis the time of the ledger
  */
 public record Shell(
         String lang,
@@ -32,7 +35,10 @@ public record Shell(
         @Nullable NodeProblem standstill,
         NetworkActivity activity,
         Map<String, String> names,
-        @Nullable String wallet) {
+        @Nullable String wallet,
+        boolean assets,
+        long aheadMillis,
+        long ledgerMillis) {
 
     /** The public name of an address; null if it has none. */
     public @Nullable String nameOf(String account) {

@@ -76,9 +76,13 @@ class SchemaTest {
                 .migrate();
         TableColumns released = new TableColumns(source());
 
-        current.migrate();
+        ExplorerDatabase.migrate(current, "delete it");
 
         new TableColumns(source()).assertUsableBy(released);
+        // The released version refuses to start if its history has a migration that it does not know.
+        assertThat(current.info().applied())
+                .extracting(it -> it.getVersion().getVersion())
+                .containsExactly("1", "2", "3", "4", "5");
     }
 
     private SQLiteDataSource source() {

@@ -53,10 +53,10 @@ class AccountHistoryTest {
                 history.account(BOB.publicKey(), 100).orElseThrow().entries();
 
         List<AccountEntry> paged = new ArrayList<>();
-        AccountHistory.Page page = history.page(BOB.publicKey(), AccountHistory.END, 2);
+        AccountHistory.Page page = history.page(BOB.publicKey(), EntryFilter.COINS, AccountHistory.END, 2);
         while (!page.entries().isEmpty()) {
             paged.addAll(page.entries());
-            page = history.page(BOB.publicKey(), page.last(), 2);
+            page = history.page(BOB.publicKey(), EntryFilter.COINS, page.last(), 2);
         }
 
         assertThat(paged).isEqualTo(all).hasSize(3 * ROUNDS);

@@ -14,6 +14,7 @@ import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.explorer.index.IndexProgress.State;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.DatabaseException;
 import java.math.BigInteger;
@@ -69,7 +70,7 @@ class ChainIndexerTest {
         assertThat(bob.receivedCount()).isEqualTo(2);
         assertThat(miner.balance()).isEqualTo(Amount.ofCoins(5).mon() + 30);
         assertThat(queries.transactionsOf(BOB.publicKey(), null, 10).stream()
-                        .map(mined -> mined.transaction().memo()))
+                        .map(mined -> ((CoinTransaction) mined.transaction()).memo()))
                 .containsExactly("to myself", "first");
         assertThat(queries.cursor().orElseThrow().work()).isEqualTo(TRUNK.work());
     }
@@ -229,10 +230,10 @@ class ChainIndexerTest {
 
         indexAll(new FakeNode(1, TestChain.start().with(transfer(ALICE, 0, key(30), 1, memo))), database);
 
-        assertThat(database.queries()
-                        .latestTransactions(1)
-                        .getFirst()
-                        .transaction()
+        assertThat(((CoinTransaction) database.queries()
+                                .latestTransactions(1)
+                                .getFirst()
+                                .transaction())
                         .memo())
                 .isEqualTo(memo);
     }

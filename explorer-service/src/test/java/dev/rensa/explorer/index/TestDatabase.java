@@ -4,6 +4,7 @@ import dev.rensa.explorer.fixture.ExplorerPostgres;
 import dev.rensa.explorer.history.HistoryStore;
 import dev.rensa.explorer.store.ExplorerDatabase;
 import dev.rensa.explorer.store.SqlAccountHistory;
+import dev.rensa.explorer.store.SqlAssetLookups;
 import dev.rensa.explorer.store.SqlChainQueries;
 import dev.rensa.explorer.store.SqlHistoryStore;
 import dev.rensa.explorer.store.SqlIndexStore;
@@ -46,11 +47,12 @@ public final class TestDatabase {
     public static TestDatabase sqlite(Path file) {
         SQLiteDataSource sqlite = new SQLiteDataSource();
         sqlite.setUrl("jdbc:sqlite:" + file + "?journal_mode=WAL&synchronous=NORMAL&busy_timeout=10000");
-        Flyway.configure()
-                .dataSource(sqlite)
-                .placeholders(Map.of("row_key", "INTEGER", "by_key", "WITHOUT ROWID"))
-                .load()
-                .migrate();
+        ExplorerDatabase.migrate(
+                Flyway.configure()
+                        .dataSource(sqlite)
+                        .placeholders(Map.of("row_key", "INTEGER", "by_key", "WITHOUT ROWID"))
+                        .load(),
+                "delete it");
         return new TestDatabase(sqlite);
     }
 
@@ -94,7 +96,7 @@ public final class TestDatabase {
     }
 
     /** A store as each process has one, with a lease of its own that ends at once when it is not used. */
-    IndexStore store() {
+    public IndexStore store() {
         return store(Duration.ZERO, System::nanoTime);
     }
 
@@ -112,7 +114,11 @@ public final class TestDatabase {
         return new SqlHistoryStore(database, new WriterLease(database, lease, nanoClock));
     }
 
-    AccountHistory accountHistory() {
+    public AssetLookups assets() {
+        return new SqlAssetLookups(new ExplorerDatabase(dataSource));
+    }
+
+    public AccountHistory accountHistory() {
         return new SqlAccountHistory(new ExplorerDatabase(dataSource));
     }
 
@@ -126,6 +132,11 @@ public final class TestDatabase {
                 Statement statement = connection.createStatement()) {
             statement.executeUpdate("UPDATE account SET balance = balance + 1");
         }
+    }
+
+    /** Runs a statement, as another version of the explorer would. */
+    public void execute(String statement) {
+        new ExplorerDatabase(dataSource).update(statement);
     }
 
     /** How many rows a table has. */

@@ -169,6 +169,11 @@ final class StoryNetwork {
         }
 
         @Override
+        public void moveClock(long timeMillis) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void startMining() throws NodeRefusalException {
             synchronized (StoryNetwork.this) {
                 if (asleep && node == nodes.getLast()) {

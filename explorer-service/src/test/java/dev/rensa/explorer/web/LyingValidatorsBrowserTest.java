@@ -37,4 +37,24 @@ class LyingValidatorsBrowserTest extends BrowserStories {
         commanded.last().locator("[data-behaviour=honest]").click();
         assertThat(page.locator("#liars .outcome")).hasText("All validators are honest.");
     }
+
+    @Test
+    void shouldLetEverybodyReadAnAssetAndAStatement() {
+        Page page = browser.phone();
+        page.navigate("/asset/POINT");
+        assertThat(page.locator(".chart canvas")).isVisible();
+        page.locator("#statement [name=from]").fill("2026-01-01");
+        page.locator("#statement [name=to]").fill("2026-01-31");
+        page.locator("#statement button").click();
+        assertThat(page.locator("#figures .chip")).hasText("closed");
+        assertThat(page.locator("html")).hasJSProperty("scrollWidth", page.viewportSize().width);
+        Browser.mustBeOpenToAll(page);
+
+        page.locator(".holders a").first().click();
+        page.locator("#filters summary").click();
+        Browser.mustBeOpenToAll(page);
+        page.locator("#holdings a[href*=statement]").click();
+        assertThat(page.locator(".ledger tbody tr").last()).containsText("expiry");
+        Browser.mustBeOpenToAll(page);
+    }
 }

@@ -48,7 +48,8 @@ class LyingValidatorsTest {
                 IntStream.range(0, count)
                         .mapToObj(i -> new ValidatorInfo(new NodeRef("key " + i, null), 1, 1, 0, 0, 0, null))
                         .toList(),
-                List.of());
+                List.of(),
+                null);
     }
 
     private static LabInfo lab(List<String> behaviours) {

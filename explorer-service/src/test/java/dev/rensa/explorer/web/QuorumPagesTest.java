@@ -14,8 +14,10 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 
+import dev.rensa.explorer.fixture.Cafe;
 import dev.rensa.explorer.fixture.Eventually;
 import dev.rensa.explorer.fixture.FakeVotes;
+import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.protocol.genesis.GenesisDocument;
 import dev.rensa.protocol.receipt.Receipt;
@@ -23,6 +25,7 @@ import io.quarkus.test.common.TestResourceScope;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -44,7 +47,10 @@ class QuorumPagesTest {
             "/mempool",
             "/validators",
             "/lab",
-            "/charts");
+            "/charts",
+            "/assets",
+            "/asset/POINT",
+            "/address/" + address(ALICE) + "/statement");
 
     @ConfigProperty(name = "rensa.explorer.nodes")
     List<String> nodes;
@@ -107,7 +113,12 @@ class QuorumPagesTest {
                 .contains("Must agree 3", "May be offline 1", "May be malicious 1")
                 .contains("connected to 1 of 4 nodes", "remove: node-")
                 .contains("node-4 Slot " + EVIDENCE_SLOT, "two processes use the same node key")
-                .contains("DELETE /validators/" + accused, "Reported by node-2");
+                .contains("DELETE /validators/" + accused, "Reported by node-2")
+                .contains(
+                        "Current version 2",
+                        "Armed for rules 3 node-",
+                        "old-node knows rules 1",
+                        "stopped node-2 knows only rules 3, but the network uses rules 4");
     }
 
     @Test
@@ -132,6 +143,82 @@ class QuorumPagesTest {
         return given().contentType("application/json")
                 .body(Map.of("node", node, "behaviour", behaviour))
                 .post("/api/lab/validators")
+                .then();
+    }
+
+    @Test
+    void shouldShowOperationsInWordsAndNeverAsCoins() {
+        String redemption = CHAIN.at(5).transactions().getFirst().id().toHex();
+
+        assertThat(words("/tx/" + redemption, "en"))
+                .contains("120 POINT", "Operations (2)", "100 POINT valid through 2026-01-31 order 4711");
+        assertThat(words("/block/5", "ja")).contains("ルール 2", "120 POINT 利用");
+        assertThat(words("/block/4", "en")).contains("2,150.5 POINT define POINT", "and 3 more operations");
+        assertThat(words("/address/" + address(ALICE), "en"))
+                .contains("1,980.5 POINT valid through 2026-06-30 1,980.5 History", "−120 POINT", "+2,100.5 POINT");
+        assertThat(words("/address/" + address(TestNetwork.CAROL), "en")).contains("points frozen 0 POINT");
+        assertThat(words("/address/" + address(ALICE) + "?asset=&memo=welcome&from=&to=", "en"))
+                .contains("+2,100.5 POINT")
+                .doesNotContain("−120");
+        get("/api/tx/" + redemption)
+                .then()
+                .body("amount", is(0))
+                .body("recipient", is(address(ALICE)))
+                .body("operations.quantity", contains("100", "20"));
+        String table = "/api/address/" + address(ALICE) + "/txs.csv";
+        assertThat(get(table + "?from=2026-01-02").asString().lines().skip(1))
+                .singleElement()
+                .asString()
+                .contains(redemption + ",self," + address(ALICE) + ",0,0,3,");
+        get("/api/address/" + address(ALICE) + "?at=2026-01-01").then().statusCode(400);
+    }
+
+    @Test
+    void shouldShowAnAssetAndFindIt() {
+        assertThat(words("/asset/point?month=2026-01", "en"))
+                .contains(
+                        "&lt;i&gt;喫茶&lt;/i&gt; points POINT 1,980.5 POINT",
+                        "Holders 1",
+                        "2026-01-31 0 0 50 1,980.5",
+                        "What expires when 2026-06-30 1,980.5 100.0 % Largest")
+                .contains(
+                        "closed",
+                        "+ Issued 2,150.5 − Redeemed 120 − Expired 50 Outstanding at the end 1,980.5",
+                        "UTC+09:00",
+                        "--month 2026-01");
+        assertThat(get("/api/asset/POINT/statement.csv?month=2026-01").asString())
+                .contains("2150.5");
+        get("/api/asset/GOLD").then().statusCode(404).body("code", is("unknown-asset"));
+        get("/api/search?q=poi").then().body("results.path", contains("/asset/POINT"));
+        get("/api/search?q=" + Cafe.POINT.id()).then().body("results.kind", contains("asset"));
+        given().queryParam("q", VotingNetwork.MEMO)
+                .get("/api/search")
+                .then()
+                .body("results.id", contains(PAYMENT.id().toHex()));
+        given().queryParam("q", "order 47").get("/api/search").then().body("results.label", contains("order 4711"));
+    }
+
+    @Test
+    void shouldMoveTheClockAndCountAgesFromThere() {
+        long later =
+                CHAIN.tip().header().timestampMillis() + Duration.ofDays(20_000).toMillis();
+        moveClock(Map.of("timeMillis", 1)).statusCode(400).body("code", is("out-of-range"));
+        moveClock(Map.of("days", 1, "months", 1)).statusCode(400);
+        try {
+            moveClock(Map.of("timeMillis", later + 60_000)).statusCode(200).body("done", is(true));
+            // The fourth node has no lab, and fake nodes do not tell each other.
+            given().body(Map.of("timeMillis", later + 60_000)).put(nodes.getLast() + "/lab/clock");
+
+            Eventually.until("the page says it", () -> words("/blocks", "en").contains("20000d ago"));
+        } finally {
+            nodes.forEach(node -> given().body("{}").put(node + "/lab/clock"));
+        }
+    }
+
+    private static ValidatableResponse moveClock(Map<String, ?> body) {
+        return given().contentType("application/json")
+                .body(body)
+                .post("/api/lab/clock")
                 .then();
     }
 

@@ -34,6 +34,7 @@ public enum ExplorerProblem implements ProblemCode {
     NO_VALIDATORS(404),
     NOT_MINED(404),
     POSITION_BEYOND_BLOCK(404),
+    UNKNOWN_ASSET(404),
     UNKNOWN_BLOCK(404),
     UNKNOWN_FINALITY(404),
     UNKNOWN_TRANSACTION(404),

@@ -12,16 +12,26 @@ import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
 import dev.rensa.explorer.index.AccountHistory;
 import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedBlock;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.LotChange;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What has happened to accounts, rewards included, for the API and the pages. */
@@ -40,8 +50,11 @@ public class AccountReader {
     private final ChainQueries queries;
     private final ChainReader chain;
     private final NodeQueries nodes;
+    private final AssetReader assets;
 
-    AccountReader(AccountHistory history, ChainQueries queries, ChainReader chain, NodeQueries nodes) {
+    AccountReader(
+            AccountHistory history, ChainQueries queries, ChainReader chain, NodeQueries nodes, AssetReader assets) {
+        this.assets = assets;
         this.history = history;
         this.queries = queries;
         this.chain = chain;
@@ -53,28 +66,66 @@ public class AccountReader {
      *
      * @param after {@code next} of the previous page, absent for the first page
      */
-    public AccountHistoryInfo history(String address, @Nullable String after) {
+    public AccountHistoryInfo history(String address, EntryChoice choice, @Nullable String after) {
         IndexCursor cursor = chain.cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        long before = after == null ? AccountHistory.END : place(after);
-        AccountHistory.Page page = history.page(key, before, PAGE);
-        ChainViews views = new ChainViews(cursor);
+        AccountHistory.Page page = history.page(key, filter(choice), place(after), PAGE);
+        ChainViews views = new ChainViews(cursor, queries);
         return new AccountHistoryInfo(
                 page.entries().stream().map(entry -> entry(entry, key, views)).toList(),
                 page.entries().size() < PAGE ? null : Long.toString(page.last()));
+    }
+
+    /** Checks the parameters of a list, and translates them for the index. */
+    public EntryFilter filter(EntryChoice choice) {
+        BookPeriod period = choice.period();
+        String other = choice.counterparty();
+        EntryFilter filter = EntryChoice.ALL.equals(choice.asset())
+                ? EntryFilter.EVERYTHING
+                : assets.unlessCoin(choice.asset())
+                        .map(it -> EntryFilter.ofAsset(it.definition().symbol()))
+                        .orElse(EntryFilter.COINS);
+        return filter.with(
+                        choice.memo(),
+                        other == null
+                                ? null
+                                : Inputs.account(other, chain.cursor().genesis().addressPrefix()))
+                .between(
+                        period.hasStart() ? queries.heightBefore(period.fromMillis()) + 1 : 0,
+                        period.hasEnd() ? queries.heightBefore(period.untilMillis()) : EntryFilter.HIGHEST);
+    }
+
+    /** The symbols of the assets in an account's newest operations. */
+    public List<String> recentSymbols(String address) {
+        PublicKey key = Inputs.account(address, chain.cursor().genesis().addressPrefix());
+        return history.page(key, EntryFilter.ASSETS, AccountHistory.END, PAGE).entries().stream()
+                .flatMap(entry ->
+                        entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction operations
+                                ? operations.assets().stream()
+                                : Stream.empty())
+                .distinct()
+                .flatMap(id -> queries.definition(id).stream())
+                .map(AssetDefinition::symbol)
+                .sorted()
+                .toList();
     }
 
     /** The waiting transactions of an account, incoming ones first; none if no node answers. */
     public List<TransactionInfo> pending(String address) {
         String checked = chain.requireAddress(address);
         try {
-            return nodes.waitingOf(checked).reversed().stream().limit(PAGE).toList();
+            return nodes.waitingWithOperationsOf(checked).reversed().stream()
+                    .limit(PAGE)
+                    .toList();
         } catch (ProblemException e) {
             return List.of();
         }
     }
 
-    private static long place(String after) {
+    static long place(@Nullable String after) {
+        if (after == null) {
+            return AccountHistory.END;
+        }
         if (!PLACE.matcher(after).matches()) {
             throw new ProblemException(
                     ExplorerProblem.INVALID_HEIGHT,
@@ -84,14 +135,33 @@ public class AccountReader {
         return Long.parseLong(after);
     }
 
-    private static EntryInfo entry(AccountEntry entry, PublicKey key, ChainViews views) {
+    private EntryInfo entry(AccountEntry entry, PublicKey key, ChainViews views) {
         return new EntryInfo(
                 kind(entry, key),
                 entry.height(),
                 entry.block().toHex(),
                 entry.timestampMillis(),
                 entry.changeOf(key),
-                entry instanceof Transfer transfer ? views.transaction(transfer.mined()) : null);
+                entry instanceof Transfer transfer ? views.transaction(transfer.mined()) : null,
+                entry instanceof Transfer it && it.mined().transaction() instanceof AssetTransaction operations
+                        ? assetChanges(operations, key)
+                        : null);
+    }
+
+    private List<AccountHistoryInfo.AssetChangeInfo> assetChanges(AssetTransaction transaction, PublicKey key) {
+        Map<AssetId, Long> changes = new LinkedHashMap<>();
+        transaction.operations().stream()
+                .flatMap(operation -> LotChange.of(operation, transaction.sender()).stream())
+                .filter(change -> change.holder().equals(key))
+                .forEach(change -> changes.merge(change.lot().asset(), change.change(), Long::sum));
+        return changes.entrySet().stream()
+                .flatMap(change -> queries.definition(change.getKey()).stream()
+                        .map(asset -> new AccountHistoryInfo.AssetChangeInfo(
+                                change.getKey().toHex(),
+                                asset.symbol(),
+                                change.getValue(),
+                                asset.toQuantity(change.getValue()))))
+                .toList();
     }
 
     static String kind(AccountEntry entry, PublicKey key) {
@@ -100,7 +170,10 @@ public class AccountReader {
             case Transfer transfer -> {
                 Transaction transaction = transfer.mined().transaction();
                 boolean out = transaction.sender().equals(key);
-                yield out && transaction.recipient().equals(key) ? "self" : out ? "out" : "in";
+                yield switch (transaction) {
+                    case CoinTransaction coins -> out && coins.recipient().equals(key) ? "self" : out ? "out" : "in";
+                    case AssetTransaction _ -> out ? "self" : "assets";
+                };
             }
         };
     }

@@ -33,8 +33,16 @@ public class BlockFinalityReader {
     private final TreeTracker tree;
     private final HistoryStore history;
     private final Map<BlockHash, FinalityView> remembered = new LinkedHashMap<>();
+    private final LedgerTime clock;
 
-    BlockFinalityReader(NodeQueries nodes, NodeNames names, ChainReader chain, TreeTracker tree, HistoryStore history) {
+    BlockFinalityReader(
+            NodeQueries nodes,
+            NodeNames names,
+            ChainReader chain,
+            TreeTracker tree,
+            HistoryStore history,
+            LedgerTime clock) {
+        this.clock = clock;
         this.nodes = nodes;
         this.names = names;
         this.chain = chain;
@@ -68,7 +76,7 @@ public class BlockFinalityReader {
                     tree.snapshot()
                             .block(hash)
                             .or(() -> history.block(chain.cursor().network(), hash))
-                            .flatMap(BlockFinalityReader::latencyMillis)
+                            .flatMap(this::latencyMillis)
                             .orElse(null));
         });
     }
@@ -93,8 +101,8 @@ public class BlockFinalityReader {
     }
 
     /** Nodes have a block as their tip once it is final. Clocks may differ a little. */
-    private static Optional<Long> latencyMillis(TreeBlock block) {
-        return block.firstSeen().map(first -> Math.max(0, first.getValue() - block.timestampMillis()));
+    private Optional<Long> latencyMillis(TreeBlock block) {
+        return block.firstSeen().flatMap(first -> clock.delayMillis(block.timestampMillis(), first.getValue()));
     }
 
     private Optional<FinalityView> view(BlockHash hash) {

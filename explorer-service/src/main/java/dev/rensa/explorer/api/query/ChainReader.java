@@ -113,19 +113,21 @@ public class ChainReader {
     }
 
     private List<BlockInfo> page(IndexCursor cursor, long start, int limit) {
-        ChainViews views = new ChainViews(cursor);
+        ChainViews views = new ChainViews(cursor, queries);
         return queries.blocksDown(start, limit).stream().map(views::block).toList();
     }
 
     /** The canonical block at a height. */
     public BlockInfo blockAt(long height) {
         IndexCursor cursor = cursor();
-        return queries.blockAt(height).map(new ChainViews(cursor)::block).orElseThrow(() -> aboveTip(height, cursor));
+        return queries.blockAt(height)
+                .map(new ChainViews(cursor, queries)::block)
+                .orElseThrow(() -> aboveTip(height, cursor));
     }
 
     /** A block on the canonical chain, or a recent one on any branch. */
     public BlockInfo block(BlockHash hash) {
-        ChainViews views = new ChainViews(cursor());
+        ChainViews views = new ChainViews(cursor(), queries);
         return queries.block(hash)
                 .map(views::block)
                 .or(() -> strayPlace(hash).map(place -> views.strayBlock(strayBlock(hash), place)))
@@ -134,7 +136,7 @@ public class ChainReader {
 
     /** A page of a block's transactions in their order, from a position on. */
     public List<TransactionInfo> transactionsIn(BlockHash hash, int start) {
-        ChainViews views = new ChainViews(cursor());
+        ChainViews views = new ChainViews(cursor(), queries);
         Optional<IndexedBlock> indexed = queries.block(hash);
         if (indexed.isPresent()) {
             requireWithin(start, indexed.get().transactionCount());
@@ -155,7 +157,7 @@ public class ChainReader {
 
     /** The transactions mined last, newest first. */
     public List<TransactionInfo> latestTransactions(int limit) {
-        ChainViews views = new ChainViews(cursor());
+        ChainViews views = new ChainViews(cursor(), queries);
         return queries.latestTransactions(limit).stream()
                 .map(views::transaction)
                 .toList();
@@ -163,10 +165,10 @@ public class ChainReader {
 
     /** A transaction on the canonical chain, or in a node's mempool. */
     public TransactionInfo transaction(TransactionId id) {
-        ChainViews views = new ChainViews(cursor());
+        ChainViews views = new ChainViews(cursor(), queries);
         return queries.transaction(id)
                 .map(views::transaction)
-                .or(() -> nodes.transaction(id).map(ChainViews::told))
+                .or(() -> nodes.transaction(id).map(nodes::told))
                 .orElseThrow(() -> unknownTransaction(id));
     }
 
@@ -174,7 +176,8 @@ public class ChainReader {
     public AccountInfo account(String address) {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
-        return new ChainViews(cursor).account(queries.account(key).orElseGet(() -> IndexedAccount.untouched(key)));
+        return new ChainViews(cursor, queries)
+                .account(queries.account(key).orElseGet(() -> IndexedAccount.untouched(key)));
     }
 
     /**
@@ -186,7 +189,7 @@ public class ChainReader {
         IndexCursor cursor = cursor();
         PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
         IndexedTransaction after = lastSeen == null ? null : lastOf(key, lastSeen);
-        ChainViews views = new ChainViews(cursor);
+        ChainViews views = new ChainViews(cursor, queries);
         return queries.transactionsOf(key, after, TRANSACTIONS_PAGE).stream()
                 .map(views::transaction)
                 .toList();

@@ -4,10 +4,12 @@ import dev.rensa.explorer.index.AccountEntry;
 import dev.rensa.explorer.index.AccountEntry.Reward;
 import dev.rensa.explorer.index.AccountEntry.Transfer;
 import dev.rensa.explorer.index.AccountHistory;
+import dev.rensa.explorer.index.EntryFilter;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Optional;
 
 /** An account's history as a table (RFC 4180), newest first, written page by page. */
 @ApplicationScoped
@@ -34,7 +37,7 @@ public class HistoryCsv {
         this.history = history;
     }
 
-    public void write(IndexCursor cursor, PublicKey key, OutputStream out) throws IOException {
+    public void write(IndexCursor cursor, PublicKey key, EntryFilter filter, OutputStream out) throws IOException {
         Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
         writer.write(HEAD);
         String prefix = cursor.genesis().addressPrefix();
@@ -42,7 +45,7 @@ public class HistoryCsv {
         long last = AccountHistory.END;
         int rows = 0;
         do {
-            page = history.page(key, last, PAGE);
+            page = history.page(key, filter, last, PAGE);
             for (AccountEntry entry : page.entries()) {
                 writer.write(
                         switch (entry) {
@@ -60,7 +63,10 @@ public class HistoryCsv {
         IndexedTransaction mined = entry.mined();
         Transaction transaction = mined.transaction();
         boolean out = transaction.sender().equals(key);
-        PublicKey other = out ? transaction.recipient() : transaction.sender();
+        // Operations on assets move no coins, so their row is a payment of 0 to the sender itself.
+        Optional<CoinTransaction> coins =
+                transaction instanceof CoinTransaction it ? Optional.of(it) : Optional.empty();
+        PublicKey other = out ? coins.map(CoinTransaction::recipient).orElse(key) : transaction.sender();
         return String.join(
                         ",",
                         Instant.ofEpochMilli(mined.timestampMillis()).toString(),
@@ -69,10 +75,10 @@ public class HistoryCsv {
                         transaction.id().toHex(),
                         AccountReader.kind(entry, key),
                         new Address(prefix, other).toString(),
-                        Long.toString(transaction.amount().mon()),
+                        Long.toString(coins.map(it -> it.amount().mon()).orElse(0L)),
                         Long.toString(out ? transaction.fee().mon() : 0),
                         Long.toString(transaction.nonce()),
-                        quoted(transaction.memo()),
+                        quoted(coins.map(CoinTransaction::memo).orElse("")),
                         mined.block().toHex())
                 + "\r\n";
     }

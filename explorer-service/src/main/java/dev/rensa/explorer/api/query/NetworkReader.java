@@ -2,7 +2,6 @@ package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.AgreementInfo;
-import dev.rensa.explorer.api.view.ChainViews;
 import dev.rensa.explorer.api.view.MempoolInfo;
 import dev.rensa.explorer.api.view.NodeInfo;
 import dev.rensa.explorer.api.view.StatusInfo;
@@ -147,7 +146,7 @@ public class NetworkReader {
                                 report.status().mempoolTransactions(),
                                 report.status().mempoolBytes()))
                         .toList(),
-                page.transactions().stream().map(ChainViews::told).toList());
+                page.transactions().stream().map(questions::told).toList());
     }
 
     /** Returns fee estimates. */

@@ -3,6 +3,7 @@ package dev.rensa.explorer.api.query;
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.view.ChainViews;
 import dev.rensa.explorer.api.view.TransactionInfo;
+import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.observe.NodeDirectory;
 import dev.rensa.explorer.observe.NodeView;
 import dev.rensa.explorer.observe.ObservedNode;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Requests that only a node can answer. They go to a few nodes, best chain first, until one knows. */
@@ -42,7 +44,10 @@ public class NodeQueries {
 
     private final NodeDirectory directory;
 
-    NodeQueries(NodeDirectory directory) {
+    private final ChainQueries queries;
+
+    NodeQueries(NodeDirectory directory, ChainQueries queries) {
+        this.queries = queries;
         this.directory = directory;
     }
 
@@ -86,23 +91,40 @@ public class NodeQueries {
     List<TransactionInfo> waitingIfKnown() {
         return firstAnswer(client -> Optional.of(client.mempool("fee", LONG_MEMPOOL_PAGE))).stream()
                 .flatMap(answer -> answer.value().transactions().stream())
-                .map(ChainViews::told)
+                .map(this::told)
                 .toList();
     }
 
     /** The waiting transactions of an account at the best node: those that it sent, by nonce, then incoming ones. */
     public List<TransactionInfo> waitingOf(String address) {
+        return waitingOf(address, waiting -> address.equals(waiting.recipient()));
+    }
+
+    /** The same, also with the operations of others that name the account. */
+    List<TransactionInfo> waitingWithOperationsOf(String address) {
+        return waitingOf(
+                address,
+                waiting -> address.equals(waiting.recipient())
+                        || Stream.ofNullable(waiting.operations())
+                                .flatMap(List::stream)
+                                .anyMatch(it -> it.names(address)));
+    }
+
+    private List<TransactionInfo> waitingOf(String address, Predicate<TransactionInfo> incoming) {
         List<TransactionInfo> sent = transactions(require(client -> client.mempoolOf(address)));
         return Stream.concat(
                         sent.stream(),
                         waitingIfKnown().stream()
-                                .filter(waiting ->
-                                        address.equals(waiting.recipient()) && !address.equals(waiting.sender())))
+                                .filter(waiting -> incoming.test(waiting) && !address.equals(waiting.sender())))
                 .toList();
     }
 
-    private static List<TransactionInfo> transactions(MempoolPage page) {
-        return page.transactions().stream().map(ChainViews::told).toList();
+    TransactionInfo told(TransactionView view) {
+        return ChainViews.told(view, queries);
+    }
+
+    private List<TransactionInfo> transactions(MempoolPage page) {
+        return page.transactions().stream().map(this::told).toList();
     }
 
     public FeesView fees() {
@@ -117,9 +139,19 @@ public class NodeQueries {
     /** Hands a transaction to the first node that answers. */
     public SubmissionView submit(Transaction transaction) {
         // The same bytes may be given to another node, because a transaction is mined only once.
+        return ask(client -> client.submit(transaction));
+    }
+
+    /** A request that a node may refuse. */
+    interface Refusable<T> {
+        T to(ObservedNode node) throws NodeRefusalException;
+    }
+
+    /** Passes on the answer of the first node that gives one, or its refusal. */
+    <T> T ask(Refusable<T> request) {
         return require(client -> {
             try {
-                return client.submit(transaction);
+                return request.to(client);
             } catch (NodeRefusalException e) {
                 throw new ProblemException(e.problem());
             }

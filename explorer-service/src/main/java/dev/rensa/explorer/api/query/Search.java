@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a person pasted or typed: a height, a hash or its beginning, a transaction id, an address or its beginning, a
- * label, a node.
+ * label, a node, an asset, a memo.
  */
 @ApplicationScoped
 public class Search {
@@ -57,6 +57,7 @@ public class Search {
     private final TreeTracker tree;
     private final PassportCache passports;
     private final NodeQueries nodes;
+    private final LedgerSearch ledger;
 
     Search(
             ChainQueries queries,
@@ -66,7 +67,9 @@ public class Search {
             AddressNames names,
             TreeTracker tree,
             PassportCache passports,
-            NodeQueries nodes) {
+            NodeQueries nodes,
+            LedgerSearch ledger) {
+        this.ledger = ledger;
         this.queries = queries;
         this.directory = directory;
         this.chain = chain;
@@ -93,10 +96,23 @@ public class Search {
         }
         String prefix = chain.cursor().genesis().addressPrefix();
         SearchTerm term = SearchTerm.of(query);
+        List<Match> matches = matches(query, term, prefix);
+        // One character may be missing from an address that was meant to be complete.
+        boolean mistyped = matches.isEmpty()
+                && term.head().startsWith(prefix + "1")
+                && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
+        return new SearchInfo(
+                query,
+                matches.stream().distinct().limit(MAX_RESULTS).toList(),
+                mistyped ? addressFault(term, prefix).orElse(null) : null);
+    }
+
+    private List<Match> matches(String query, SearchTerm term, String prefix) {
         List<Match> matches = new ArrayList<>();
         term.height()
                 .flatMap(queries::blockAt)
                 .ifPresent(block -> matches.add(block(block.hash().toHex(), block.height())));
+        ledger.bySymbol(term, MAX_RESULTS).forEach(matches::add);
         Map<String, String> named = names.now();
         Optional<String> fault = addressFault(term, prefix);
         (fault.isEmpty() ? Stream.of(term.head()) : addresses(term, prefix, named.keySet()))
@@ -104,6 +120,7 @@ public class Search {
         if (HEX.matcher(term.head()).matches()) {
             blocks(term).filter(match -> term.matches(match.id())).forEach(matches::add);
             transactions(term).forEach(id -> matches.add(new Match("transaction", id, id, "/tx/" + id)));
+            ledger.byId(term, candidates(term)).forEach(matches::add);
         }
         labels.find(query).forEach(found -> matches.add(account(found.getValue(), found.getKey())));
         findNodes(term, matches);
@@ -112,12 +129,8 @@ public class Search {
                 matches.add(account(address, name));
             }
         });
-        // One character may be missing from an address that was meant to be complete.
-        boolean mistyped = matches.isEmpty()
-                && term.head().startsWith(prefix + "1")
-                && term.head().length() >= prefix.length() + ADDRESS_CHARACTERS - 1;
-        return new SearchInfo(
-                query, matches.stream().distinct().limit(MAX_RESULTS).toList(), mistyped ? fault.orElse(null) : null);
+        ledger.byMemo(query, MAX_RESULTS).forEach(matches::add);
+        return matches.isEmpty() ? ledger.byMemoPrefix(query, MAX_RESULTS).toList() : matches;
     }
 
     private static Optional<String> addressFault(SearchTerm term, String prefix) {

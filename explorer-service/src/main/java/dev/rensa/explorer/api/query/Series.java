@@ -29,8 +29,10 @@ public class Series {
     private final ChainReader chain;
     private final TreeTracker tree;
     private final NodeDirectory directory;
+    private final LedgerTime clock;
 
-    Series(ChainQueries queries, ChainReader chain, TreeTracker tree, NodeDirectory directory) {
+    Series(ChainQueries queries, ChainReader chain, TreeTracker tree, NodeDirectory directory, LedgerTime clock) {
+        this.clock = clock;
         this.queries = queries;
         this.chain = chain;
         this.tree = tree;
@@ -55,16 +57,13 @@ public class Series {
         return new SeriesInfo(blocks.get(first).height(), blocks.getLast().height(), points.reversed());
     }
 
-    private static Point point(
+    private Point point(
             List<IndexedBlock> blocks, int begin, int end, TreeSnapshot snapshot, Set<BlockHash> abandoned) {
         List<IndexedBlock> group = blocks.subList(begin, end);
         IndexedBlock newest = group.getLast();
         // Block 0 was not mined. Its time comes from the genesis file.
         boolean timed = begin > 0 && blocks.get(begin - 1).height() > 0;
-        long span = timed
-                ? newest.header().timestampMillis()
-                        - blocks.get(begin - 1).header().timestampMillis()
-                : 0;
+        long span = timed ? clock.spanMillis(blocks.subList(begin - 1, end)) : 0;
         long transactions =
                 group.stream().mapToLong(IndexedBlock::transactionCount).sum();
         List<TreeBlock> seen = snapshot.blocks().stream()

@@ -32,8 +32,16 @@ public class Statistics {
     private final TreeTracker tree;
     private final NodeDirectory directory;
     private final Labels labels;
+    private final LedgerTime clock;
 
-    Statistics(ChainQueries queries, ChainReader chain, TreeTracker tree, NodeDirectory directory, Labels labels) {
+    Statistics(
+            ChainQueries queries,
+            ChainReader chain,
+            TreeTracker tree,
+            NodeDirectory directory,
+            Labels labels,
+            LedgerTime clock) {
+        this.clock = clock;
         this.queries = queries;
         this.chain = chain;
         this.tree = tree;
@@ -50,9 +58,7 @@ public class Statistics {
         List<IndexedBlock> found =
                 blocks.stream().filter(block -> block.height() > 0).toList();
         int intervals = Math.max(0, found.size() - 1);
-        long spanMillis = intervals == 0
-                ? 0
-                : newest.header().timestampMillis() - found.getLast().header().timestampMillis();
+        long spanMillis = clock.spanMillis(found.reversed());
         // The first block's transactions waited before the span began.
         long within = found.stream()
                 .limit(intervals)

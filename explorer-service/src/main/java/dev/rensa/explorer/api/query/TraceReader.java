@@ -85,7 +85,7 @@ public class TraceReader {
             if (position >= 0) {
                 Transaction lost = block.transactions().get(position);
                 return new TransactionTrace(
-                        new ChainViews(chain.cursor()).strayTransaction(lost, block, position),
+                        new ChainViews(chain.cursor(), queries).strayTransaction(lost, block, position),
                         passport,
                         true,
                         minedInsteadOf(lost).or(() -> successor).orElse(null));

@@ -2,6 +2,8 @@ package dev.rensa.explorer.api.query;
 
 import dev.rensa.explorer.api.problem.ExplorerProblem;
 import dev.rensa.explorer.api.query.NodeNames.Names;
+import dev.rensa.explorer.api.view.NodeRef;
+import dev.rensa.explorer.api.view.RulesInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo.BallotInfo;
 import dev.rensa.explorer.api.view.ValidatorsInfo.EvidenceInfo;
@@ -16,10 +18,12 @@ import dev.rensa.protocol.api.ValidatorsView.BallotView;
 import dev.rensa.protocol.api.ValidatorsView.ValidatorView;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The validators, for the API and the pages. */
 @ApplicationScoped
@@ -86,7 +90,39 @@ public class ValidatorsReader {
                                 accusation.evidence().slot(),
                                 accusation.evidence().votes(),
                                 known.of(accusation.nodes())))
-                        .toList());
+                        .toList(),
+                view.rules().map(rules -> rules(rules, view, known)).orElse(null));
+    }
+
+    private static RulesInfo rules(ValidatorsView.RulesView newest, CommonView view, Names known) {
+        Map<String, RulesInfo.OldNodeInfo> tooOld = new TreeMap<>();
+        List<RulesInfo.StoppedNodeInfo> stopped = new ArrayList<>();
+        view.rulesByNode().forEach((node, rules) -> {
+            rules.tooOld()
+                    .forEach(old -> tooOld.put(
+                            old.nodeKey(),
+                            new RulesInfo.OldNodeInfo(
+                                    new NodeRef(old.nodeKey(), known.byKey().getOrDefault(old.nodeKey(), old.name())),
+                                    old.agent(),
+                                    old.known())));
+            Integer needed = rules.needed();
+            if (needed != null) {
+                stopped.add(new RulesInfo.StoppedNodeInfo(known.of(node), rules.known(), needed));
+            }
+        });
+        boolean hasNext = view.rulesByNode().values().stream().anyMatch(rules -> rules.known() > newest.current());
+        List<String> unarmed = view.newest().validators().stream()
+                .map(ValidatorView::nodeKey)
+                .filter(key -> hasNext && !newest.armed().contains(key))
+                .toList();
+        return new RulesInfo(
+                newest.current(),
+                hasNext ? newest.current() + 1 : null,
+                known.of(newest.armed()),
+                known.of(unarmed),
+                newest.waiting(),
+                List.copyOf(tooOld.values()),
+                stopped);
     }
 
     /** Each node counts the votes that reached it first, so the highest count is the fairest. */

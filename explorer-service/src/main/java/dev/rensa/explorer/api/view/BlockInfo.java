@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param fees sum of the fees, in mon
  * @param size bytes of the whole block
  * @param isFinal whether nothing can undo it any more; never true where blocks are mined
+ * @param version of its rules; assets exist from 2 on
  */
 public record BlockInfo(
         long height,
@@ -33,4 +34,5 @@ public record BlockInfo(
         long fees,
         int size,
         int transactionCount,
-        @JsonProperty("final") boolean isFinal) {}
+        @JsonProperty("final") boolean isFinal,
+        int version) {}

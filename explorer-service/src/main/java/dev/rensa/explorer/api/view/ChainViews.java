@@ -1,5 +1,6 @@
 package dev.rensa.explorer.api.view;
 
+import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.explorer.index.IndexedAccount;
 import dev.rensa.explorer.index.IndexedBlock;
@@ -7,19 +8,25 @@ import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.explorer.tree.TreeBlock;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.TransactionView;
+import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
+import java.util.List;
 
 /** The index's records as the API writes them, seen from the index's tip. */
 public final class ChainViews {
 
     private final IndexCursor cursor;
+    private final ChainQueries queries;
 
-    public ChainViews(IndexCursor cursor) {
+    public ChainViews(IndexCursor cursor, ChainQueries queries) {
+        this.queries = queries;
         this.cursor = cursor;
     }
 
@@ -77,7 +84,8 @@ public final class ChainViews {
                 fees,
                 size,
                 transactionCount,
-                canonical && isQuorum());
+                canonical && isQuorum(),
+                header.version());
     }
 
     public TransactionInfo transaction(IndexedTransaction mined) {
@@ -112,22 +120,32 @@ public final class ChainViews {
     }
 
     private TransactionInfo transaction(Transaction transaction, TransactionInfo.TransactionStatus status) {
-        return new TransactionInfo(
-                transaction.id().toHex(),
-                address(transaction.sender()),
-                transaction.nonce(),
-                address(transaction.recipient()),
-                transaction.amount().mon(),
-                transaction.fee().mon(),
-                transaction.validUntil(),
-                transaction.memo(),
-                transaction.signature().toHex(),
-                transaction.size(),
-                status);
+        return info(
+                TransactionView.of(transaction, cursor.genesis().addressPrefix(), status.state(), null),
+                status,
+                queries);
     }
 
     /** A transaction as a node tells of it. */
-    public static TransactionInfo told(TransactionView view) {
+    public static TransactionInfo told(TransactionView view, ChainQueries queries) {
+        return info(
+                view,
+                new TransactionInfo.TransactionStatus(
+                        "mined".equals(view.state()),
+                        view.state(),
+                        view.block(),
+                        view.height(),
+                        view.index(),
+                        null,
+                        view.confirmations(),
+                        view.missingNonce(),
+                        view.isFinal()),
+                queries);
+    }
+
+    private static TransactionInfo info(
+            TransactionView view, TransactionInfo.TransactionStatus status, ChainQueries queries) {
+        List<OperationView> operations = view.operations();
         return new TransactionInfo(
                 view.id(),
                 view.sender(),
@@ -139,16 +157,10 @@ public final class ChainViews {
                 view.memo(),
                 view.signature(),
                 view.size(),
-                new TransactionInfo.TransactionStatus(
-                        "mined".equals(view.state()),
-                        view.state(),
-                        view.block(),
-                        view.height(),
-                        view.index(),
-                        null,
-                        view.confirmations(),
-                        view.missingNonce(),
-                        view.isFinal()));
+                status,
+                operations == null ? CoinTransaction.VERSION : AssetTransaction.VERSION,
+                operations == null ? null : OperationInfo.of(operations, queries),
+                view.validUntilMillis());
     }
 
     public AccountInfo account(IndexedAccount account) {

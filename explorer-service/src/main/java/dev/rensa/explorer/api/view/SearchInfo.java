@@ -17,9 +17,9 @@ public record SearchInfo(
     /**
      * One match.
      *
-     * @param kind {@code block}, {@code transaction}, {@code account} or {@code node}
-     * @param id hash, transaction id, address or node key
-     * @param label a short text for people
+     * @param kind {@code block}, {@code transaction}, {@code account}, {@code node} or {@code asset}
+     * @param id hash, transaction id, address, node key or asset id
+     * @param label a short text for people; the memo, if that was found
      * @param path of its page on this explorer
      */
     public record Match(String kind, String id, String label, String path) {}

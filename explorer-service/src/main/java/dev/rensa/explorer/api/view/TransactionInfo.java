@@ -2,6 +2,7 @@ package dev.rensa.explorer.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param fee in mon
  * @param validUntil last height at which it may be mined, 0 for always
  * @param size bytes
+ * @param version 1 for a transfer of coins, 2 for operations on assets. Version 2 moves no coins except its fee: its
+ *     {@code amount} is 0, its {@code recipient} is the sender, and its {@code memo} is empty
+ * @param operations of version 2
+ * @param validUntilMillis of version 2: the latest time of a block that may contain it, 0 for always
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record TransactionInfo(
         String id,
         String sender,
@@ -23,7 +29,10 @@ public record TransactionInfo(
         String memo,
         String signature,
         int size,
-        TransactionStatus status) {
+        TransactionStatus status,
+        int version,
+        @Nullable List<OperationInfo> operations,
+        @Nullable Long validUntilMillis) {
 
     /**
      * The status of a transaction.

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems what nodes say about why no block becomes final; also of single nodes while the others go on
  * @param validators in the order in which they lead
  * @param evidence validators that contradicted themselves, also former ones
+ * @param rules absent while all nodes know only rules 1
  */
 public record ValidatorsInfo(
         long epoch,
@@ -29,7 +30,8 @@ public record ValidatorsInfo(
         boolean standstill,
         List<NodeProblem> problems,
         List<ValidatorInfo> validators,
-        List<EvidenceInfo> evidence) {
+        List<EvidenceInfo> evidence,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RulesInfo rules) {
 
     /** How many may be offline while blocks still become final. */
     public int spare() {

@@ -148,6 +148,11 @@ class LabReaderTest {
         }
 
         @Override
+        public void moveClock(long timeMillis) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public void startMining() {
             throw new AssertionError("miners are left alone");
         }

@@ -1,0 +1,191 @@
+package dev.rensa.explorer.api;
+
+import dev.rensa.explorer.api.ChainParameters.Height;
+import dev.rensa.explorer.api.IssuedAssetsResource.SymbolOrId;
+import dev.rensa.explorer.api.query.AccountReader;
+import dev.rensa.explorer.api.query.AccountStatementTable;
+import dev.rensa.explorer.api.query.AccountStatements;
+import dev.rensa.explorer.api.query.AssetReader;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.EntryChoice;
+import dev.rensa.explorer.api.query.HistoryCsv;
+import dev.rensa.explorer.api.query.Inputs;
+import dev.rensa.explorer.api.view.AccountAssetsInfo;
+import dev.rensa.explorer.api.view.AccountHistoryInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo;
+import dev.rensa.explorer.index.EntryFilter;
+import dev.rensa.explorer.index.IndexCursor;
+import dev.rensa.protocol.api.TextFormats;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.CsvTable;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.jspecify.annotations.Nullable;
+
+/** The history of an account, its assets, its past balances and its statements. */
+@Path("/api")
+@Produces(MediaType.APPLICATION_JSON)
+public class AccountBooksResource {
+
+    private final ChainReader chain;
+    private final AccountReader accounts;
+    private final AssetReader assets;
+    private final AccountStatements statements;
+    private final HistoryCsv historyTable;
+    private final AccountStatementTable statementTable;
+
+    AccountBooksResource(
+            ChainReader chain,
+            AccountReader accounts,
+            AssetReader assets,
+            AccountStatements statements,
+            HistoryCsv historyTable,
+            AccountStatementTable statementTable) {
+        this.chain = chain;
+        this.accounts = accounts;
+        this.assets = assets;
+        this.statements = statements;
+        this.historyTable = historyTable;
+        this.statementTable = statementTable;
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(pattern = TextFormats.ADDRESS)
+    @interface AddressText {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.FROM)
+    @interface PeriodStart {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.TO)
+    @interface PeriodEnd {}
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Schema(description = BookPeriod.ZONE)
+    @interface PeriodZone {}
+
+    /**
+     * Transactions and rewards of an account, newest first, 25 per page.
+     *
+     * @param after {@code next} of the previous page
+     * @param asset a symbol, an id, or {@code all} for the coin and every asset; without it, the coin
+     * @param memo the whole memo
+     */
+    @GET
+    @Path("address/{address}/history")
+    public AccountHistoryInfo getHistory(
+            @PathParam("address") @AddressText String address,
+            @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after,
+            @QueryParam("asset") @SymbolOrId @Nullable String asset,
+            @QueryParam("memo") @Nullable String memo,
+            @QueryParam("counterparty") @AddressText @Nullable String counterparty,
+            @QueryParam("from") @PeriodStart @Nullable String from,
+            @QueryParam("to") @PeriodEnd @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone) {
+        return accounts.history(address, new EntryChoice(asset, memo, counterparty, from, to, zone), after);
+    }
+
+    /**
+     * An account's history in coins as a table, newest first, rewards included; at most 1,000,000 rows.
+     *
+     * @param memo the whole memo
+     */
+    @GET
+    @Path("address/{address}/txs.csv")
+    @APIResponseSchema(String.class)
+    @Produces(CsvTable.MEDIA_TYPE)
+    public Response exportTransactions(
+            @PathParam("address") @AddressText String address,
+            @QueryParam("memo") @Nullable String memo,
+            @QueryParam("counterparty") @AddressText @Nullable String counterparty,
+            @QueryParam("from") @PeriodStart @Nullable String from,
+            @QueryParam("to") @PeriodEnd @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone) {
+        IndexCursor cursor = chain.cursor();
+        PublicKey key = Inputs.account(address, cursor.genesis().addressPrefix());
+        EntryFilter filter = accounts.filter(new EntryChoice(null, memo, counterparty, from, to, zone));
+        return download(chain.requireAddress(address), out -> historyTable.write(cursor, key, filter, out));
+    }
+
+    /** The assets of an account, with their lots and its standings. */
+    @GET
+    @Path("address/{address}/assets")
+    public AccountAssetsInfo listAccountAssets(@PathParam("address") @AddressText String address) {
+        return assets.of(address);
+    }
+
+    /** The coins of an account, or one of its assets, at a date or after a block; by default now. */
+    @GET
+    @Path("address/{address}/balance")
+    public AccountStatementInfo.PastBalanceInfo getBalance(
+            @PathParam("address") @AddressText String address,
+            @QueryParam("asset") @SymbolOrId @Nullable String asset,
+            @QueryParam("at") @Schema(description = BookPeriod.AT) @Nullable String at,
+            @QueryParam("height") @Height @Nullable Long height,
+            @QueryParam("zone") @PeriodZone @Nullable String zone) {
+        return statements.balance(address, asset, at, height, zone);
+    }
+
+    /**
+     * The statement of an account for a period, in coins or in one asset.
+     *
+     * @param after {@code next} of the previous page
+     * @param limit transactions and rewards per page. A page ends with a whole block, so it may have more
+     */
+    @GET
+    @Path("address/{address}/statement")
+    public AccountStatementInfo getAccountStatement(
+            @PathParam("address") @AddressText String address,
+            @QueryParam("asset") @SymbolOrId @Nullable String asset,
+            @QueryParam("from") @PeriodStart @Nullable String from,
+            @QueryParam("to") @PeriodEnd @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("after") @Schema(pattern = "^[0-9]{1,18}$") @Nullable String after,
+            @QueryParam("limit") @DefaultValue("1000") @Min(1) @Max(AccountStatements.PAGE) int limit) {
+        return statements.statement(address, EntryChoice.period(asset, from, to, zone), after, limit);
+    }
+
+    /** The whole statement for a spreadsheet, with amounts as people write them. */
+    @GET
+    @Path("address/{address}/statement.csv")
+    @APIResponseSchema(String.class)
+    @Produces(CsvTable.MEDIA_TYPE)
+    public Response exportAccountStatement(
+            @PathParam("address") @AddressText String address,
+            @QueryParam("asset") @SymbolOrId @Nullable String asset,
+            @QueryParam("from") @PeriodStart @Nullable String from,
+            @QueryParam("to") @PeriodEnd @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone) {
+        EntryChoice choice = EntryChoice.period(asset, from, to, zone);
+        AccountStatementInfo first = statements.statement(address, choice, null, AccountStatements.PAGE);
+        String name = Stream.of(first.symbol(), from, to, first.address())
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("-"));
+        return download(name, out -> statementTable.write(first, choice, out));
+    }
+
+    private static Response download(String name, StreamingOutput rows) {
+        return Response.ok(rows)
+                .header(HttpHeaders.CONTENT_DISPOSITION, CsvTable.attachment(name))
+                .build();
+    }
+}

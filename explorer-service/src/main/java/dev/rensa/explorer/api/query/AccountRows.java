@@ -1,0 +1,159 @@
+package dev.rensa.explorer.api.query;
+
+import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.index.AccountEntry;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.LotChange;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Turns an account's entries, oldest first, into the rows of a statement. For one statement. */
+final class AccountRows {
+
+    private final String prefix;
+    private final PublicKey key;
+    private final Optional<AssetDefinition> asset;
+    private final Optional<AssetId> assetId;
+    private final Deque<Lot> expiries;
+    private final List<StatementRowInfo> rows = new ArrayList<>();
+    private long balance;
+
+    /** @param expiries the lots that expire among these rows, by their last days */
+    AccountRows(String prefix, PublicKey key, Optional<AssetDefinition> asset, long opening, List<Lot> expiries) {
+        this.prefix = prefix;
+        this.key = key;
+        this.asset = asset;
+        this.assetId = asset.map(AssetDefinition::id);
+        this.balance = opening;
+        this.expiries = new ArrayDeque<>(expiries);
+    }
+
+    void addGenesis(long timeMillis, long amount) {
+        balance += amount;
+        if (amount != 0) {
+            rows.add(new StatementRowInfo("genesis", timeMillis, 0L, null, null, "", null, amount, 0, balance));
+        }
+    }
+
+    void add(AccountEntry entry) {
+        expireUntil(entry.timestampMillis());
+        if (!(entry instanceof AccountEntry.Transfer transfer)) {
+            add("reward", entry, null, "", Day.NEVER, entry.changeOf(key), 0);
+            return;
+        }
+        switch (transfer.mined().transaction()) {
+            case CoinTransaction coins -> {
+                boolean out = coins.sender().equals(key);
+                add(
+                        AccountReader.kind(entry, key),
+                        entry,
+                        out ? coins.recipient() : coins.sender(),
+                        coins.memo(),
+                        Day.NEVER,
+                        entry.changeOf(key),
+                        out ? coins.fee().mon() : 0);
+            }
+            case AssetTransaction it
+            when asset.isEmpty() ->
+                add(
+                        "fee",
+                        entry,
+                        null,
+                        "",
+                        Day.NEVER,
+                        entry.changeOf(key),
+                        it.fee().mon());
+            case AssetTransaction it -> it.operations().forEach(operation -> add(entry, operation, it.sender()));
+        }
+    }
+
+    /** Adds the remaining expiries, and returns all rows. */
+    List<StatementRowInfo> finish() {
+        expireUntil(Long.MAX_VALUE);
+        return rows;
+    }
+
+    long balance() {
+        return balance;
+    }
+
+    private void add(AccountEntry entry, AssetOperation operation, PublicKey sender) {
+        for (LotChange change : LotChange.of(operation, sender)) {
+            if (change.holder().equals(key) && assetId.equals(Optional.of(operation.asset()))) {
+                PublicKey other = (change.change() < 0
+                                ? OperationView.recipientOf(operation)
+                                : OperationView.holderOf(operation))
+                        .orElse(sender);
+                add(
+                        operation.kind().code(),
+                        entry,
+                        other,
+                        operation.memo(),
+                        change.lot().lastDay(),
+                        change.change(),
+                        0);
+            }
+        }
+    }
+
+    private void add(
+            String kind,
+            AccountEntry entry,
+            @Nullable PublicKey other,
+            String memo,
+            Day lastDay,
+            long change,
+            long fee) {
+        balance += change;
+        if (change != 0) {
+            rows.add(new StatementRowInfo(
+                    kind,
+                    entry.timestampMillis(),
+                    entry.height(),
+                    entry instanceof AccountEntry.Transfer it
+                            ? it.mined().transaction().id().toHex()
+                            : null,
+                    other == null ? null : new Address(prefix, other).toString(),
+                    memo,
+                    lastDay.toText(),
+                    change,
+                    fee,
+                    balance));
+        }
+    }
+
+    private void expireUntil(long timeMillis) {
+        while (!expiries.isEmpty() && endOf(expiries.getFirst()) <= timeMillis) {
+            Lot lot = expiries.removeFirst();
+            balance -= lot.amount();
+            rows.add(new StatementRowInfo(
+                    "expiry",
+                    endOf(lot) - 1,
+                    null,
+                    null,
+                    null,
+                    "",
+                    lot.stateKey().lastDay().toText(),
+                    -lot.amount(),
+                    0,
+                    balance));
+        }
+    }
+
+    private long endOf(Lot lot) {
+        return asset.orElseThrow().endMillis(lot.stateKey().lastDay());
+    }
+}

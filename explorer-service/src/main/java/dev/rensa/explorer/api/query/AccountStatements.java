@@ -1,0 +1,194 @@
+package dev.rensa.explorer.api.query;
+
+import dev.rensa.explorer.api.problem.ExplorerProblem;
+import dev.rensa.explorer.api.view.AccountStatementInfo;
+import dev.rensa.explorer.index.AccountEntry;
+import dev.rensa.explorer.index.AccountHistory;
+import dev.rensa.explorer.index.AssetLookups;
+import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.EntryFilter;
+import dev.rensa.explorer.index.IndexedAsset;
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.books.CsvTable;
+import dev.rensa.service.http.ProblemException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Past balances and statements of accounts, from the index. Time ends at the index's tip, also for expiry. */
+@ApplicationScoped
+public class AccountStatements {
+
+    /** Entries of one response. It ends with a whole block, so it may have more. */
+    public static final int PAGE = 1_000;
+
+    private final AccountHistory history;
+    private final AssetLookups lots;
+    private final ChainQueries queries;
+    private final ChainReader chain;
+    private final AssetReader assets;
+
+    /** A point in the ledger: after a block, and after the lots have expired whose last day is over at a time. */
+    private record Moment(long height, long timeMillis) {}
+
+    /** One balance of one account; without an asset, its coins. */
+    private record Book(Genesis genesis, PublicKey key, Optional<AssetDefinition> asset) {
+
+        String address() {
+            return new Address(genesis.addressPrefix(), key).toString();
+        }
+
+        @Nullable
+        String id() {
+            return asset.map(it -> it.id().toHex()).orElse(null);
+        }
+
+        String symbol() {
+            return asset.map(AssetDefinition::symbol).orElse(genesis.coinSymbol());
+        }
+
+        int decimals() {
+            return asset.map(AssetDefinition::decimals).orElse(Amount.COIN_DECIMALS);
+        }
+    }
+
+    public AccountStatements(
+            AccountHistory history, AssetLookups lots, ChainQueries queries, ChainReader chain, AssetReader assets) {
+        this.history = history;
+        this.lots = lots;
+        this.queries = queries;
+        this.chain = chain;
+        this.assets = assets;
+    }
+
+    /** The balance at the end of a date, after a block, or else now. */
+    public AccountStatementInfo.PastBalanceInfo balance(
+            String address, @Nullable String asset, @Nullable String at, @Nullable Long height, @Nullable String zone) {
+        if (at != null && height != null) {
+            throw ProblemException.malformed("give `at` or `height`, not both");
+        }
+        Book book = book(address, asset);
+        ZoneId place = BookPeriod.parseZone(zone);
+        Moment moment = height != null
+                ? after(height)
+                : before(at == null ? BookPeriod.NO_END : BookPeriod.parseAt(at, place), after(chain.tipHeight()));
+        long amount = balance(book, moment);
+        return new AccountStatementInfo.PastBalanceInfo(
+                book.address(),
+                book.id(),
+                book.symbol(),
+                amount,
+                CsvTable.decimal(amount, book.decimals()),
+                moment.height());
+    }
+
+    /**
+     * A statement with its first rows, or with the following ones.
+     *
+     * @param after {@code next} of the previous page
+     */
+    public AccountStatementInfo statement(String address, EntryChoice choice, @Nullable String after, int limit) {
+        Book book = book(address, choice.asset());
+        BookPeriod period = choice.period();
+        Moment tip = after(chain.tipHeight());
+        Moment start = before(period.fromMillis(), tip);
+        Moment end = before(period.untilMillis(), tip);
+        Moment first = after == null ? start : resumed(after, start, end);
+        EntryFilter filter =
+                book.asset().map(it -> EntryFilter.ofAsset(it.symbol())).orElse(EntryFilter.COINS);
+        List<AccountEntry> entries =
+                history.oldestChanges(book.key(), filter.between(first.height() + 1, end.height()), limit);
+        boolean isLast = entries.size() < limit || entries.getLast().height() == end.height();
+        Moment last = isLast ? end : after(entries.getLast().height());
+        return new AccountStatementInfo(
+                book.address(),
+                book.id(),
+                book.symbol(),
+                book.decimals(),
+                period.hasStart() ? period.fromMillis() : null,
+                period.hasEnd() ? period.untilMillis() : null,
+                period.zone().getId(),
+                period.untilMillis() <= tip.timeMillis(),
+                end.height(),
+                balance(book, start),
+                balance(book, end),
+                rows(book, first, last, entries),
+                isLast ? null : Long.toString(last.height()));
+    }
+
+    private List<AccountStatementInfo.StatementRowInfo> rows(
+            Book book, Moment first, Moment last, List<AccountEntry> entries) {
+        boolean withGenesis = first.height() < 0 && last.height() >= 0;
+        Moment from = withGenesis ? after(0) : first;
+        List<Lot> expiries = from.height() < 0
+                ? List.of()
+                : book.asset()
+                        .map(it -> lots.expiries(book.key(), it, from.timeMillis(), last.timeMillis()))
+                        .orElse(List.of());
+        AccountRows rows = new AccountRows(
+                book.genesis().addressPrefix(), book.key(), book.asset(), balance(book, first), expiries);
+        if (withGenesis) {
+            rows.addGenesis(from.timeMillis(), balance(book, from));
+        }
+        entries.forEach(rows::add);
+        List<AccountStatementInfo.StatementRowInfo> all = rows.finish();
+        if (rows.balance() != balance(book, last)) {
+            throw changedMeanwhile();
+        }
+        return all;
+    }
+
+    /** A statement takes several queries. One that does not add up is never shown. */
+    static ProblemException changedMeanwhile() {
+        return new ProblemException(
+                ExplorerProblem.INDEX_UNAVAILABLE, "The chain changed while the statement was read. Ask again.");
+    }
+
+    private long balance(Book book, Moment moment) {
+        if (moment.height() < 0) {
+            return 0;
+        }
+        return book.asset()
+                .map(it -> lots.balance(book.key(), it, moment.height(), moment.timeMillis()))
+                .orElseGet(() -> history.balance(book.key(), moment.height()));
+    }
+
+    private Moment resumed(String after, Moment start, Moment end) {
+        long height = Inputs.height(after);
+        if (height <= start.height() || height > end.height()) {
+            throw new ProblemException(
+                    ExplorerProblem.INVALID_CURSOR,
+                    "after must be the `next` value of a statement of the same period.");
+        }
+        return after(height);
+    }
+
+    private Moment after(long height) {
+        return new Moment(height, chain.blockAt(height).timestampMillis());
+    }
+
+    private Moment before(long timeMillis, Moment tip) {
+        return new Moment(
+                Math.min(queries.heightBefore(timeMillis), tip.height()), Math.min(timeMillis, tip.timeMillis()));
+    }
+
+    private Book book(String address, @Nullable String asset) {
+        Genesis genesis = chain.cursor().genesis();
+        if (EntryChoice.ALL.equals(asset)) {
+            throw ProblemException.malformed(
+                    "a balance is in one unit: set `asset` to a symbol, or leave it out for the coin");
+        }
+        return new Book(
+                genesis,
+                Inputs.account(address, genesis.addressPrefix()),
+                assets.unlessCoin(asset).map(IndexedAsset::definition));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.rensa.explorer.store;
+
+import dev.rensa.explorer.index.EntryFilter;
+import dev.rensa.explorer.index.IndexedTransaction;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.database.Dialect;
+import dev.rensa.service.database.Sql;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds an account's transactions. Each way of taking part is read from an index of its own, so a page costs as much in
+ * a long history as in a short one. For one query.
+ */
+final class EntryQuery {
+
+    /** The memo of a coin transfer, as the schema's index writes it. */
+    static final String MEMO = "substr(raw, 104, abs(length(raw) - 167))";
+
+    static final String HAS_MEMO = "length(raw) > 167";
+
+    private static final String SENDER = "substr(raw, 6, 8) = ? AND substr(raw, 6, 32) = ?";
+    private static final String RECIPIENT = "substr(raw, 46, 8) = ? AND substr(raw, 46, 32) = ?";
+
+    /** Without the first eight bytes, so that the database cannot prefer the indexes of keys. */
+    private static final String WHOLE_SENDER = "substr(raw, 6, 32) = ?";
+
+    private static final String WHOLE_RECIPIENT = "substr(raw, 46, 32) = ?";
+
+    private final String isCoin;
+    private final PublicKey key;
+    private final EntryFilter filter;
+    private final List<Source> sources = new ArrayList<>();
+
+    private record Source(String from, List<?> parameters) {}
+
+    EntryQuery(Dialect dialect, PublicKey key, EntryFilter filter) {
+        this.isCoin = ExplorerDatabase.isCoin(dialect);
+        this.key = key;
+        this.filter = filter;
+    }
+
+    /** Newest first, before a place. */
+    List<IndexedTransaction> newest(Sql sql, long before, int limit) throws SQLException {
+        addSources("");
+        return read(sql, before, "DESC", limit);
+    }
+
+    /** Oldest first, without operations that change no lot of the account. */
+    List<IndexedTransaction> oldestChanges(Sql sql, int limit) throws SQLException {
+        addSources(" AND moves = 1");
+        return read(sql, Long.MAX_VALUE, "ASC", limit);
+    }
+
+    private List<IndexedTransaction> read(Sql sql, long before, String order, int limit) throws SQLException {
+        long from = Place.of(filter.fromHeight(), 0);
+        long below = Math.min(before, Place.of(filter.toHeight() + 1, 0));
+        String ordered = " ORDER BY place " + order + " LIMIT ?";
+        String places = sources.stream()
+                .map(it -> "SELECT * FROM (SELECT DISTINCT place FROM " + it.from() + " AND place >= ? AND place < ?"
+                        + ordered + ") AS part")
+                .collect(Collectors.joining(" UNION "));
+        return sql.query(
+                SqlChainQueries.TRANSACTIONS + "WHERE t.place IN (SELECT place FROM (" + places + ") AS places"
+                        + ordered + ") ORDER BY t.place " + order,
+                Rows::transaction,
+                sources.stream()
+                        .map(it -> List.of(it.parameters(), from, below, limit))
+                        .toList(),
+                limit);
+    }
+
+    private void addSources(String operationCondition) {
+        if (filter.coins()) {
+            addCoins(filter.memo(), filter.counterparty());
+        }
+        if (filter.assets()) {
+            addOperations(operationCondition, filter.symbol(), filter.memo(), filter.counterparty());
+        }
+    }
+
+    private void addCoins(@Nullable String memo, @Nullable PublicKey other) {
+        String coins = "transfer WHERE " + isCoin + " AND ";
+        if (memo != null) {
+            String withMemo = coins + HAS_MEMO + " AND " + MEMO + " = ? AND ";
+            String either = "(" + WHOLE_SENDER + " OR " + WHOLE_RECIPIENT + ")";
+            String both = "(" + WHOLE_SENDER + " AND " + WHOLE_RECIPIENT + ")";
+            List<byte[]> keys = (other == null ? Stream.of(key, key) : Stream.of(key, other, other, key))
+                    .map(PublicKey::toBytes)
+                    .toList();
+            sources.add(new Source(
+                    withMemo + (other == null ? either : "(" + both + " OR " + both + ")"),
+                    List.of(Rows.utf8(memo), keys)));
+        } else if (other != null) {
+            sources.add(new Source(coins + SENDER + " AND " + RECIPIENT, List.of(side(key), side(other))));
+            sources.add(new Source(coins + SENDER + " AND " + RECIPIENT, List.of(side(other), side(key))));
+        } else {
+            // Both versions have the sender at the same offset, and the sender pays the fee.
+            sources.add(new Source("transfer WHERE " + SENDER, side(key)));
+            sources.add(new Source(coins + RECIPIENT, side(key)));
+        }
+    }
+
+    private void addOperations(
+            String condition, @Nullable String symbol, @Nullable String memo, @Nullable PublicKey other) {
+        StringBuilder from = new StringBuilder("asset_party WHERE account = ?").append(condition);
+        List<Object> parameters = new ArrayList<>(List.of(Rows.order(key)));
+        if (symbol != null) {
+            // The expression keeps the database from preferring the index of symbols, which selects less.
+            from.append(memo == null && other == null ? " AND symbol = ?" : " AND symbol || '' = ?");
+            parameters.add(symbol);
+        }
+        if (memo != null) {
+            from.append(" AND memo <> 0 AND memo = ?");
+            parameters.add(Rows.memoOrder(memo));
+        }
+        if (other != null) {
+            from.append(" AND other = ?");
+            parameters.add(Rows.order(other));
+        }
+        sources.add(new Source(from.toString(), parameters));
+    }
+
+    private static List<byte[]> side(PublicKey account) {
+        return List.of(Rows.prefix(account), account.toBytes());
+    }
+}

@@ -1,0 +1,90 @@
+package dev.rensa.explorer.store;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.service.database.Sql;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps lots and holdings within one write of the index. */
+final class LotWriter {
+
+    private static final String ADD_TO_LOT = """
+            INSERT INTO lot (holder, symbol, last_day, amount) VALUES (?, ?, ?, ?)
+            ON CONFLICT (holder, symbol, last_day) DO UPDATE SET amount = lot.amount + excluded.amount
+            """;
+
+    private static final String NOTE_LOT = """
+            INSERT INTO lot_history (holder, symbol, last_day, height, amount)
+            SELECT holder, symbol, last_day, ?, amount FROM lot WHERE holder = ? AND symbol = ? AND last_day = ?
+            """;
+
+    private static final String ADD_TO_HOLDING = """
+            INSERT INTO holding (symbol, holder, amount) VALUES (?, ?, ?)
+            ON CONFLICT (symbol, holder) DO UPDATE SET amount = holding.amount + excluded.amount
+            """;
+
+    private static final String EXPIRE = """
+            UPDATE holding SET amount = holding.amount - gone.amount
+            FROM (SELECT holder, SUM(amount) AS amount FROM lot
+                WHERE symbol = ? AND last_day >= ? AND last_day < ? AND amount > 0 GROUP BY holder) AS gone
+            WHERE holding.symbol = ? AND holding.holder = gone.holder
+            """;
+
+    private final Sql sql;
+
+    LotWriter(Sql sql) {
+        this.sql = sql;
+    }
+
+    /** Applies what a block changes in the lots of one asset. A lot changes at most once per height. */
+    void add(String symbol, long height, Map<LotKey, Long> changes) throws SQLException {
+        for (List<Map.Entry<LotKey, Long>> part : Sql.chunks(List.copyOf(changes.entrySet()))) {
+            sql.batch(ADD_TO_LOT, part, it -> Sql.values(key(symbol, it.getKey()), it.getValue()));
+            sql.batch(NOTE_LOT, part, it -> Sql.values(height, key(symbol, it.getKey())));
+        }
+        Map<PublicKey, Long> byHolder = new HashMap<>();
+        changes.forEach((lot, change) -> byHolder.merge(lot.holder(), change, Long::sum));
+        long added = byHolder.size();
+        for (List<PublicKey> holders : Sql.chunks(List.copyOf(byHolder.keySet()))) {
+            added -= sql.number(
+                    "SELECT COUNT(*) FROM holding WHERE symbol = ? AND holder IN " + Sql.placeholders(holders.size()),
+                    symbol,
+                    holders.stream().map(PublicKey::toBytes).toList());
+            sql.batch(ADD_TO_HOLDING, holders, holder -> Sql.values(symbol, holder.toBytes(), byHolder.get(holder)));
+        }
+        countHolders(symbol, added);
+    }
+
+    /** Takes the lots that have expired at a time out of the holdings. Each asset has this work once a day. */
+    void expire(long timeMillis) throws SQLException {
+        record Due(AssetDefinition asset, int day) {}
+        for (Due due : sql.query(
+                "SELECT definition, today FROM asset WHERE today_end_millis <= ?",
+                row -> new Due(AssetDefinition.decode(row.getBytes(1)), row.getInt(2)),
+                timeMillis)) {
+            String symbol = due.asset().symbol();
+            Day today = due.asset().dayAt(timeMillis);
+            sql.updateWithFreshPlan(EXPIRE, symbol, due.day(), today.number(), symbol);
+            countHolders(symbol, 0);
+            sql.update(
+                    "UPDATE asset SET today = ?, today_end_millis = ? WHERE symbol = ?",
+                    today.number(),
+                    due.asset().endMillis(today),
+                    symbol);
+        }
+    }
+
+    private void countHolders(String symbol, long added) throws SQLException {
+        int emptied = sql.update("DELETE FROM holding WHERE symbol = ? AND amount = 0", symbol);
+        sql.update("UPDATE asset SET holders = holders + ? WHERE symbol = ?", added - emptied, symbol);
+    }
+
+    private static List<Object> key(String symbol, LotKey lot) {
+        return List.of(lot.holder().toBytes(), symbol, lot.lastDay().number());
+    }
+}

@@ -1,0 +1,146 @@
+package dev.rensa.explorer.web;
+
+import static dev.rensa.explorer.web.PageQueryFilter.filled;
+
+import dev.rensa.explorer.api.query.AccountReader;
+import dev.rensa.explorer.api.query.AccountStatements;
+import dev.rensa.explorer.api.query.AssetReader;
+import dev.rensa.explorer.api.query.ChainReader;
+import dev.rensa.explorer.api.query.EntryChoice;
+import dev.rensa.explorer.api.view.AccountAssetsInfo;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.service.http.ProblemException;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The page of an account, and its statement. */
+@Path("/")
+@Produces(MediaType.TEXT_HTML)
+public class AccountPages {
+
+    /** Number of points that fit the width of the balance chart. */
+    private static final int BALANCES = 120;
+
+    private static final int STATEMENT_ROWS = 200;
+
+    private final PageRenderer desk;
+    private final ChainReader chain;
+    private final AccountReader accounts;
+    private final AssetReader assets;
+    private final AccountStatements statements;
+
+    AccountPages(
+            PageRenderer desk,
+            ChainReader chain,
+            AccountReader accounts,
+            AssetReader assets,
+            AccountStatements statements) {
+        this.desk = desk;
+        this.chain = chain;
+        this.accounts = accounts;
+        this.assets = assets;
+        this.statements = statements;
+    }
+
+    @GET
+    @Path("address/{address}")
+    public Response account(
+            @Context HttpServerRequest request,
+            @PathParam("address") String address,
+            @QueryParam("after") @Nullable String after,
+            @QueryParam("asset") @Nullable String asset,
+            @QueryParam("memo") @Nullable String memo,
+            @QueryParam("counterparty") @Nullable String counterparty,
+            @QueryParam("from") @Nullable String from,
+            @QueryParam("to") @Nullable String to,
+            @QueryParam("zone") @Nullable String zone) {
+        EntryChoice choice = new EntryChoice(
+                filled(asset), filled(memo), filled(counterparty), filled(from), filled(to), filled(zone));
+        EntryChoice listed = new EntryChoice(
+                Objects.requireNonNullElse(choice.asset(), EntryChoice.ALL),
+                choice.memo(),
+                choice.counterparty(),
+                choice.from(),
+                choice.to(),
+                choice.zone());
+        return desk.page(
+                request,
+                "",
+                reader -> Pages.account(
+                        chain.account(address),
+                        accounts.balancesSinceFirstChange(address, BALANCES),
+                        after == null ? accounts.pending(address) : List.of(),
+                        accounts.history(address, listed, after),
+                        after != null,
+                        held(address),
+                        symbols(address, choice),
+                        choice,
+                        reader.ages()));
+    }
+
+    /** Without a period it shows the month of the newest block. */
+    @GET
+    @Path("address/{address}/statement")
+    public Response statement(
+            @Context HttpServerRequest request,
+            @PathParam("address") String address,
+            @QueryParam("after") @Nullable String after,
+            @QueryParam("asset") @Nullable String asset,
+            @QueryParam("from") @Nullable String from,
+            @QueryParam("to") @Nullable String to,
+            @QueryParam("zone") @Nullable String zone) {
+        return desk.page(request, "", _ -> {
+            EntryChoice choice = EntryChoice.period(filled(asset), filled(from), filled(to), filled(zone));
+            if (choice.from() == null && choice.to() == null) {
+                Instant newest =
+                        Instant.ofEpochMilli(chain.blockAt(chain.tipHeight()).timestampMillis());
+                YearMonth month = YearMonth.from(newest.atZone(BookPeriod.parseZone(choice.zone())));
+                choice = EntryChoice.period(
+                        choice.asset(),
+                        month.atDay(1).toString(),
+                        month.atEndOfMonth().toString(),
+                        choice.zone());
+            }
+            return Pages.statement(
+                    statements.statement(address, choice, after, STATEMENT_ROWS),
+                    symbols(address, choice),
+                    choice,
+                    after != null);
+        });
+    }
+
+    /** The coin and the assets to choose from. An issuer has the history of an asset without holding it. */
+    private List<String> symbols(String address, EntryChoice choice) {
+        String coin = chain.genesis().orElseThrow().coinSymbol();
+        return Stream.of(
+                        Stream.of(coin),
+                        assets.everHeld(address).stream(),
+                        accounts.recentSymbols(address).stream(),
+                        Stream.ofNullable(choice.asset()).filter(name -> !name.equals(EntryChoice.ALL)))
+                .flatMap(names -> names)
+                .distinct()
+                .toList();
+    }
+
+    /** The rest of the page comes from the index, and works without a node. */
+    private @Nullable AccountAssetsInfo held(String address) {
+        try {
+            return assets.of(address);
+        } catch (ProblemException e) {
+            return null;
+        }
+    }
+}

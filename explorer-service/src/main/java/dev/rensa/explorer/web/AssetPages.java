@@ -1,0 +1,70 @@
+package dev.rensa.explorer.web;
+
+import dev.rensa.explorer.api.query.AssetReader;
+import dev.rensa.explorer.api.view.AssetInfo;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The list of assets, and the page of each. */
+@Path("/")
+@Produces(MediaType.TEXT_HTML)
+public class AssetPages {
+
+    private static final int ASSETS_PAGE = 50;
+    private static final int HOLDERS = 8;
+    private static final int TRANSACTIONS = 10;
+
+    /** How far the chart looks back. */
+    private static final int CHART_YEARS = 2;
+
+    private final PageRenderer desk;
+    private final AssetReader assets;
+
+    AssetPages(PageRenderer desk, AssetReader assets) {
+        this.desk = desk;
+        this.assets = assets;
+    }
+
+    @GET
+    @Path("assets")
+    public Response assets(@Context HttpServerRequest request, @QueryParam("after") @Nullable String after) {
+        return desk.page(request, "assets", _ -> Pages.assets(assets.list(after, ASSETS_PAGE), after != null));
+    }
+
+    @GET
+    @Path("asset/{asset}")
+    public Response asset(
+            @Context HttpServerRequest request,
+            @PathParam("asset") String name,
+            @QueryParam("month") @Nullable String month,
+            @QueryParam("from") @Nullable String from,
+            @QueryParam("to") @Nullable String to,
+            @QueryParam("after") @Nullable String after) {
+        return desk.page(request, "assets", reader -> {
+            AssetInfo asset = assets.asset(name);
+            boolean indexed = asset.holders() != null;
+            String chartStart =
+                    LocalDate.parse(asset.today()).minusYears(CHART_YEARS).toString();
+            return Pages.asset(
+                    asset,
+                    AssetSheet.of(assets.days(asset.id(), chartStart, null)),
+                    indexed ? assets.holders(asset.id(), HOLDERS).largest() : List.of(),
+                    assets.statement(asset.id(), month, PageQueryFilter.filled(from), PageQueryFilter.filled(to)),
+                    indexed
+                            ? assets.history(asset.id(), after, TRANSACTIONS)
+                            : new AssetInfo.AssetHistoryInfo(List.of(), null),
+                    after != null,
+                    reader.ages());
+        });
+    }
+}

@@ -1,0 +1,73 @@
+package dev.rensa.explorer.web;
+
+import dev.rensa.explorer.api.view.OperationInfo;
+import dev.rensa.explorer.api.view.TransactionInfo;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction's operations in one row of a list.
+ *
+ * @param first the operation that the row describes; absent if there is none
+ * @param more operations that differ from it in more than their lots
+ * @param sums what the operations move, for at most two assets
+ */
+public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum> sums, String memo) {
+
+    private static final int MAX_SUMS = 2;
+
+    /** An amount for people, and the name of its asset. */
+    public record Sum(String amount, String symbol) {}
+
+    /** Wallets add operations that clear expired lots. They are shown only if there are no others. */
+    static OperationDigest of(TransactionInfo transaction, Predicate<OperationInfo> wanted) {
+        List<OperationInfo> all =
+                Objects.requireNonNullElse(transaction.operations(), List.<OperationInfo>of()).stream()
+                        .filter(wanted)
+                        .toList();
+        List<OperationInfo> others =
+                all.stream().filter(it -> !it.kind().equals("clear")).toList();
+        List<OperationInfo> shown = others.isEmpty() ? all : others;
+        if (shown.isEmpty()) {
+            return new OperationDigest(null, 0, List.of(), "");
+        }
+        OperationInfo first = shown.getFirst();
+        return new OperationDigest(
+                first, shown.stream().filter(it -> !isAlike(it, first)).count(), sums(shown), first.memo());
+    }
+
+    private static boolean isAlike(OperationInfo one, OperationInfo other) {
+        return one.kind().equals(other.kind())
+                && one.asset().equals(other.asset())
+                && Objects.equals(one.holder(), other.holder())
+                && Objects.equals(one.recipient(), other.recipient());
+    }
+
+    /** Only amounts of one kind are added: an issue and a redemption have no common sum. */
+    private static List<Sum> sums(List<OperationInfo> operations) {
+        List<OperationInfo> movements =
+                operations.stream().filter(it -> it.amount() != null).toList();
+        Map<String, List<OperationInfo>> byAsset = movements.stream()
+                .filter(it -> it.kind().equals(movements.getFirst().kind()))
+                .collect(Collectors.groupingBy(OperationInfo::asset, LinkedHashMap::new, Collectors.toList()));
+        return byAsset.values().stream()
+                .limit(MAX_SUMS)
+                .map(OperationDigest::sum)
+                .toList();
+    }
+
+    private static Sum sum(List<OperationInfo> ofOneAsset) {
+        OperationInfo any = ofOneAsset.getFirst();
+        BigInteger units = ofOneAsset.stream()
+                .map(it -> BigInteger.valueOf(Objects.requireNonNull(it.amount())))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+        return new Sum(
+                Formats.decimal(units, Objects.requireNonNullElse(any.decimals(), 0)), AssetFormats.assetName(any));
+    }
+}

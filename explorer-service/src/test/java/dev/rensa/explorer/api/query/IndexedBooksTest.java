@@ -1,0 +1,275 @@
+package dev.rensa.explorer.api.query;
+
+import static dev.rensa.explorer.fixture.Cafe.POINT;
+import static dev.rensa.explorer.fixture.TestNetwork.ALICE;
+import static dev.rensa.explorer.fixture.TestNetwork.BOB;
+import static dev.rensa.explorer.fixture.TestNetwork.CAROL;
+import static dev.rensa.explorer.fixture.TestNetwork.GENESIS;
+import static dev.rensa.explorer.fixture.TestNetwork.address;
+import static dev.rensa.explorer.fixture.TestNetwork.transfer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.rensa.explorer.api.view.AccountHistoryInfo;
+import dev.rensa.explorer.api.view.AccountStatementInfo.StatementRowInfo;
+import dev.rensa.explorer.api.view.AssetInfo;
+import dev.rensa.explorer.fixture.Cafe;
+import dev.rensa.explorer.fixture.FakeNode;
+import dev.rensa.explorer.fixture.TestChain;
+import dev.rensa.explorer.fixture.TestNetwork;
+import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.explorer.fixture.VotingNetwork;
+import dev.rensa.explorer.index.ChainIndexer;
+import dev.rensa.explorer.index.ChainQueries;
+import dev.rensa.explorer.index.IndexedTransaction;
+import dev.rensa.explorer.index.TestDatabase;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.execution.StateTransition;
+import dev.rensa.protocol.genesis.Allocation;
+import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.state.AccountState;
+import dev.rensa.protocol.state.HashedEntry;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
+import dev.rensa.protocol.state.StateKey;
+import dev.rensa.protocol.transaction.Transaction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.assertj.core.groups.Tuple;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the index answers about assets, memos and past balances. */
+class IndexedBooksTest {
+
+    private static final TestChain CAFE = Cafe.after(
+            TestChain.start()
+                    .with(
+                            transfer(ALICE, 0, BOB.publicKey(), 500_000_000, "order 4711"),
+                            transfer(ALICE, 1, CAROL.publicKey(), 7, "order 47")),
+            GENESIS,
+            2);
+
+    @TempDir
+    private Path folder;
+
+    private TestDatabase database;
+    private AccountReader accounts;
+    private AccountStatements statements;
+    private AssetReader assets;
+
+    TestDatabase database() {
+        return TestDatabase.sqlite(folder.resolve("index.db"));
+    }
+
+    @BeforeEach
+    void open() {
+        database = database();
+    }
+
+    @Test
+    void shouldCountHoldersWithoutExpiredLotsAlsoAfterTheChainWentBack() {
+        index(CAFE.upTo(4));
+        assertHolders(tuple(address(ALICE), 19_905L), tuple(address(CAROL), 400L));
+
+        index(CAFE);
+        assertHolders(tuple(address(ALICE), 19_805L));
+
+        long time = CAFE.at(3).header().timestampMillis();
+        TestChain other =
+                CAFE.upTo(2).withAt(time).withAt(time + 1).withAt(time + 2).withAt(time + 3);
+        index(other);
+        assertHolders(tuple(address(ALICE), 21_005L), tuple(address(CAROL), 500L));
+        assertThat(heights(ALICE, "POINT", null, null)).containsExactly(2L);
+
+        // A version without assets begins the index again, and leaves their tables as they are.
+        List.of("transfer", "account WHERE allocated = 0", "block WHERE height > 0")
+                .forEach(table -> database.execute("DELETE FROM " + table));
+        database.execute("UPDATE index_cursor SET height = 0, hash = network");
+        index(CAFE);
+        assertHolders(tuple(address(ALICE), 19_805L));
+    }
+
+    @Test
+    void shouldBeginWithTheAssetsOfTheGenesis() {
+        StateOverlay state = new StateOverlay(StateKey::absent);
+        state.put(new AccountState(BOB.publicKey(), Amount.ofCoins(1), 0));
+        state.put(new KnownAccount(new KnownAccountKey(BOB.publicKey()), true));
+        StateTransition.apply(
+                CAFE.at(2).transactions().getFirst(),
+                new BlockContext(RulesVersion.ASSETS, TestNetwork.START_MILLIS, "RNS"),
+                state);
+        Genesis genesis = VotingNetwork.genesis("Copy", RulesVersion.ASSETS)
+                .withState(
+                        List.of(new Allocation(BOB.publicKey(), Amount.ofCoins(1))),
+                        state.changed().stream()
+                                .filter(HashedEntry.class::isInstance)
+                                .map(HashedEntry.class::cast)
+                                .toList());
+
+        index(TestChain.start(genesis), genesis);
+        assertHolders(tuple(address(ALICE), 21_005L), tuple(address(CAROL), 500L));
+        index(TestChain.start(genesis).withAt(POINT.endMillis(Cafe.JANUARY)), genesis);
+
+        assertHolders(tuple(address(ALICE), 20_005L));
+        assertThat(statements
+                        .statement(address(CAROL), EntryChoice.period("POINT", null, null, null), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind, StatementRowInfo::balance)
+                .containsExactly(tuple("genesis", 500L), tuple("expiry", 0L));
+        assertThat(database.queries().cursor().orElseThrow().genesis()).isEqualTo(genesis);
+    }
+
+    @Test
+    void shouldFilterAnAccountsEntries() {
+        index(CAFE);
+
+        assertThat(heights(CAROL, null, null, null)).containsExactly(4L, 1L);
+        assertThat(heights(CAROL, "all", null, null)).containsExactly(5L, 4L, 2L, 1L);
+        assertThat(heights(CAROL, "point", null, null)).containsExactly(5L, 4L, 2L);
+        assertThat(heights(BOB, "all", "order 4711", null)).containsExactly(3L, 1L);
+        assertThat(heights(BOB, null, "order 4711", ALICE)).containsExactly(1L);
+        assertThat(heights(BOB, "all", "order 4711", CAROL)).isEmpty();
+        assertThat(heights(CAROL, "all", "welcome", null))
+                .as("the memo of another line")
+                .isEmpty();
+        assertThat(heights(CAROL, "all", null, ALICE)).containsExactly(4L, 1L);
+        assertThat(heights(ALICE, "POINT", null, BOB)).containsExactly(3L, 2L);
+        assertThat(accounts.history(
+                                address(CAROL),
+                                EntryChoice.period("all", "2026-01-10", "2026-01-31", "Asia/Tokyo"),
+                                null)
+                        .entries())
+                .extracting(AccountHistoryInfo.EntryInfo::height)
+                .containsExactly(4L, 2L);
+        assertThat(database.queries().withMemo("order 4711", 9))
+                .extracting(IndexedTransaction::height)
+                .containsExactly(3L, 1L);
+        assertThat(database.queries().withMemoPrefix("order 4", 9))
+                .extracting(IndexedTransaction::height)
+                .containsExactly(3L, 1L, 1L);
+    }
+
+    @Test
+    void shouldAddUpAStatementWithItsExpiries() throws IOException {
+        index(CAFE);
+        EntryChoice january = EntryChoice.period("POINT", "2026-01-15", "2026-01", "Asia/Tokyo");
+
+        ByteArrayOutputStream table = new ByteArrayOutputStream();
+        new AccountStatementTable(statements)
+                .write(statements.statement(address(ALICE), january, null, 1), january, table);
+
+        assertThat(table.toString(StandardCharsets.UTF_8)
+                        .replace("\"", "")
+                        .lines()
+                        .skip(1)
+                        .map(line ->
+                                String.join(",", List.of(line.split(",", -1)).subList(0, 6))))
+                .containsExactly(
+                        "2026-01-15 00:00:00,opening,POINT,,,2100.5",
+                        "2026-01-20 12:00:00,redeem,POINT,-100,0,2000.5",
+                        "2026-01-20 12:00:00,redeem,POINT,-20,0,1980.5",
+                        "2026-01-31 23:59:59,transfer,POINT,10,0,1990.5",
+                        "2026-01-31 23:59:59,expiry,POINT,-10,0,1980.5",
+                        "2026-01-31 23:59:59,closing,POINT,,,1980.5");
+        assertThat(statements
+                        .statement(address(CAROL), EntryChoice.period("POINT", "2026-02", null, "+09:00"), null, 9)
+                        .rows())
+                .isEmpty();
+        assertThat(statements.balance(address(CAROL), "POINT", null, 4L, null).quantity())
+                .isEqualTo("40");
+        assertThat(statements
+                        .balance(address(CAROL), "POINT", "2026-01-30", null, null)
+                        .quantity())
+                .isEqualTo("50");
+        assertThat(statements.balance(address(CAROL), "POINT", null, null, null).quantity())
+                .isEqualTo("0");
+        assertThat(statements
+                        .statement(address(BOB), EntryChoice.period(null, null, null, null), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind, StatementRowInfo::balance)
+                .containsExactly(tuple("in", 500_000_000L), tuple("fee", 400_000_000L));
+        assertThat(statements
+                        .statement(address(ALICE), EntryChoice.period(null, "2020-01", "2026-01", null), null, 9)
+                        .rows())
+                .extracting(StatementRowInfo::kind)
+                .containsExactly("genesis", "out", "out");
+    }
+
+    @Test
+    void shouldKnowTheCoinsAfterEveryBlockAndIgnoreMarksOfAbandonedOnes() {
+        TestChain trunk = TestChain.start().withEmpty(1);
+        index(trunk.with(marked(0, 1_000)).with(marked(1, 1_000)));
+        TestChain chain = trunk.with(transfer(ALICE, 0, BOB.publicKey(), 5, ""))
+                .with(transfer(ALICE, 1, BOB.publicKey(), 6, ""))
+                .with(transfer(ALICE, 2, BOB.publicKey(), 7, ""), marked(3, 8))
+                .with(marked(4, 9))
+                .with(transfer(ALICE, 5, BOB.publicKey(), 10, ""));
+        index(chain);
+
+        assertThat(database.count("balance_mark")).isGreaterThanOrEqualTo(8);
+        assertThat(LongStream.rangeClosed(0, 6)
+                        .map(height -> statements
+                                .balance(address(BOB), null, null, height, null)
+                                .amount()))
+                .containsExactly(0L, 0L, 5L, 11L, 26L, 35L, 45L);
+    }
+
+    /** A payment to Bob whose id makes the index note the balances. */
+    private static Transaction marked(long nonce, long mon) {
+        return IntStream.range(0, 100_000)
+                .mapToObj(i -> transfer(ALICE, nonce, BOB.publicKey(), mon, "try " + i))
+                .filter(it -> (it.id().prefix() & 255) == 0)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void assertHolders(Tuple... expected) {
+        AssetInfo.HoldersInfo holders = assets.holders("POINT", 9);
+        assertThat(holders.largest())
+                .extracting(AssetInfo.HolderInfo::address, AssetInfo.HolderInfo::amount)
+                .containsExactly(expected);
+        assertThat(holders.count()).isEqualTo(expected.length);
+    }
+
+    private List<Long> heights(
+            PrivateKey account, @Nullable String asset, @Nullable String memo, @Nullable PrivateKey other) {
+        EntryChoice choice = new EntryChoice(asset, memo, other == null ? null : address(other), null, null, null);
+        return accounts.history(address(account), choice, null).entries().stream()
+                .map(AccountHistoryInfo.EntryInfo::height)
+                .toList();
+    }
+
+    private void index(TestChain chain) {
+        index(chain, GENESIS);
+    }
+
+    private void index(TestChain chain, Genesis genesis) {
+        TestWatch watch = new TestWatch(new FakeNode(1, chain, genesis));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            ChainIndexer indexer = new ChainIndexer(watch.directory(), database.store(), executor, System::nanoTime);
+            while (indexer.step()) {
+                // Until it is there.
+            }
+            ChainQueries queries = database.queries();
+            NodeQueries nodes = new NodeQueries(watch.directory(), queries);
+            ChainReader reader = new ChainReader(queries, indexer, watch.tree(), nodes);
+            assets = new AssetReader(database.assets(), queries, reader, nodes, new LedgerTime(watch.directory()));
+            accounts = new AccountReader(database.accountHistory(), queries, reader, nodes, assets);
+            statements = new AccountStatements(database.accountHistory(), database.assets(), queries, reader, assets);
+        }
+    }
+}
