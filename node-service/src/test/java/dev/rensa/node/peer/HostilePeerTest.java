@@ -182,7 +182,8 @@ class HostilePeerTest {
             wire.shakeHands(2);
             node.nextConnected();
 
-            wire.send(new byte[] {(byte) FrameType.ANNOUNCE_TIP.number(), 0, 0, 0, 7});
+            byte unknownType = 127;
+            wire.send(new byte[] {unknownType, 0, 0, 0, 7});
 
             assertThat(wire.goodbye()).isEqualTo(RejectionReason.UNKNOWN_VERSION);
             assertThat(node.nextDisconnected().reason()).isEqualTo(RejectionReason.UNKNOWN_VERSION);

@@ -15,6 +15,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,9 +54,10 @@ class UnknownRulesTest {
         Block block = under(NEWEST + 1, scene.block());
         scene.tell(scene.peer, new Message.AnnounceTip(block.header(), ScriptedValidator.workAt(1)));
         assertThat(scene.votesFor(block)).isFalse();
-        assertThat(scene.ask(ConsensusMessages.getProposal(block.hash())))
-                .noneMatch(Message.CompactBlock.class::isInstance);
-        scene.decide(node.slot(), VoteKind.SKIP, BlockHash.ZERO);
+        long slot = node.slot();
+        scene.decide(slot, VoteKind.NOTARIZE, block.hash());
+        assertThat(scene.hasVoted(slot, VoteKind.FINALIZE, block.hash())).isFalse();
+        scene.decide(slot, VoteKind.SKIP, BlockHash.ZERO);
 
         assertThat(scene.votesFor(scene.block())).isTrue();
         assertThat(node.core().progress().ready()).isTrue();
@@ -66,6 +68,19 @@ class UnknownRulesTest {
         scene.announce(under(NEWEST + 2, scene.block()));
 
         assertThat(node.chain().bestHeader().height()).isZero();
+    }
+
+    @Test
+    void shouldDisconnectWithoutABanWhereBlocksAreMined() {
+        SimulatedNode miner = new World(1).addNode(Mischief.NONE);
+        ScriptedPeer peer = new ScriptedPeer(miner, 1, miner.chain().head());
+
+        peer.says(new Message.AnnounceTip(
+                childOf(miner.chain().head().header(), NEWEST, 1),
+                miner.chain().head().work()));
+
+        assertThat(peer.goodbye()).hasValue(RejectionReason.UNKNOWN_VERSION);
+        assertThat(peer.blames()).isEmpty();
     }
 
     @ParameterizedTest
