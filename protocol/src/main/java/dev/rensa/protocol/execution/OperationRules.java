@@ -56,7 +56,8 @@ public final class OperationRules {
         this.state = state;
     }
 
-    static Optional<Rejection> apply(
+    /** Applies an operation without the checks of its transaction. The wallet plans requests with it. */
+    public static Optional<Rejection> apply(
             AssetOperation operation, PublicKey sender, BlockContext context, StateOverlay state) {
         if (operation instanceof Define define) {
             return define(define.definition(), sender, context, state);

@@ -6,13 +6,9 @@ import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.view.EventViews;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.transfer.DivergenceNotice;
-import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
-import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
-import dev.rensa.wallet.transfer.TransferNotice;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Multi;
 import jakarta.annotation.security.RolesAllowed;
@@ -41,10 +37,6 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "events")
 public class EventsResource {
 
-    private static final String TRANSFER = "transfer";
-    private static final String RECEIVED = "received";
-    private static final String CHAIN = "chain";
-
     private final TransferStreams streams;
     private final Presenter presenter;
     private final Caller caller;
@@ -65,7 +57,8 @@ public class EventsResource {
             description = "An event `transfer` is an entry of a transfer's audit log. An event `received` is a "
                     + "change of a received payment. The id of an event ends with its `sequence`. `types` "
                     + "filters events: `transfer`, `received`, or a single type such as `received.final`. An "
-                    + "event `chain` is a disagreement between chain and database, and is sent only if `types` names it. To "
+                    + "event `chain` is a disagreement between chain and database, and is sent only if `types` names it. "
+                    + "So are the events of assets, `asset-transfer` and `asset-received`. To "
                     + "resume on any replica, send the last id in the header `Last-Event-ID` or in `after`; 0"
                     + " is the beginning. An event `gap` means that the id is unknown or that the database went "
                     + "back, and that the stream starts from now. Comments keep an idle stream open and "
@@ -118,7 +111,8 @@ public class EventsResource {
             Set<NoticeType> named = NoticeType.named(name.strip());
             if (named.isEmpty()) {
                 throw ProblemException.malformed(
-                        "`types` must contain only `transfer`, `received`, `chain`, or these names: "
+                        "`types` must contain only `transfer`, `received`, `asset-transfer`, `asset-received`, "
+                                + "`chain`, or these names: "
                                 + String.join(
                                         ", ",
                                         Arrays.stream(NoticeType.values())
@@ -137,17 +131,9 @@ public class EventsResource {
         }
         return sse.newEventBuilder()
                 .id(id)
-                .name(name(line.notice()))
+                .name(line.notice().type().subject())
                 .mediaType(MediaType.APPLICATION_JSON_TYPE)
                 .data(EventViews.WalletEvent.class, presenter.step(line.notice()))
                 .build();
-    }
-
-    private static String name(Notice notice) {
-        return switch (notice) {
-            case TransferNotice _ -> TRANSFER;
-            case ReceivedNotice _ -> RECEIVED;
-            case DivergenceNotice _ -> CHAIN;
-        };
     }
 }

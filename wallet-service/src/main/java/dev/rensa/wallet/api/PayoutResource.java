@@ -1,7 +1,11 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.protocol.api.NodeParameters;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.AssetBodies;
+import dev.rensa.wallet.api.request.AssetLookup;
+import dev.rensa.wallet.api.request.AssetRequests;
 import dev.rensa.wallet.api.request.PaymentReader;
 import dev.rensa.wallet.api.request.PayoutReader;
 import dev.rensa.wallet.api.request.RequestBodies;
@@ -42,6 +46,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -66,6 +71,8 @@ public class PayoutResource {
     private final PayoutSubmitter payouts;
     private final WalletLookup lookup;
     private final PaymentReader reader;
+    private final AssetRequests assets;
+    private final AssetLookup assetLookup;
     private final Nodes nodes;
     private final PayoutStore store;
     private final PayoutPresenter presenter;
@@ -75,6 +82,8 @@ public class PayoutResource {
             PayoutSubmitter payouts,
             WalletLookup lookup,
             PaymentReader reader,
+            AssetRequests assets,
+            AssetLookup assetLookup,
             Nodes nodes,
             PayoutStore store,
             PayoutPresenter presenter,
@@ -82,6 +91,8 @@ public class PayoutResource {
         this.payouts = payouts;
         this.lookup = lookup;
         this.reader = reader;
+        this.assets = assets;
+        this.assetLookup = assetLookup;
         this.nodes = nodes;
         this.caller = caller;
         this.store = store;
@@ -119,6 +130,7 @@ public class PayoutResource {
                 lookup.wallet(id),
                 key,
                 RequestReader.index(body.account()),
+                assets.terms(body.asset(), body.kind(), body.lastDay()),
                 lines.stream().map(PayoutReader.Line::of).toList());
     }
 
@@ -128,23 +140,36 @@ public class PayoutResource {
     @Operation(
             summary = "Accepts up to 10,000 transfers as JSON or CSV, all or none",
             description = "The first line of CSV names the columns: recipient, amount (in mon) or coins, and "
-                    + "optionally memo and fee. A workbook with such a table may be sent as " + WorkbookResource.XLSX
+                    + "optionally memo and fee. With `asset` they are recipient, quantity or amount, and memo. "
+                    + "A workbook with such a table may be sent as " + WorkbookResource.XLSX
                     + ".")
     @APIResponseSchema(value = Views.PayoutView.class, responseCode = "202", responseDescription = "The payout")
     public Response createPayout(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
             @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
+            @QueryParam("kind")
+                    @Schema(
+                            description = "With `asset`; transfer when left out",
+                            enumeration = {"transfer", "issue"})
+                    @Nullable
+                    String kind,
+            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = AssetBodies.LAST_DAY) @Nullable
+                    String lastDay,
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
+        Wallet wallet = lookup.wallet(id);
+        String charset = headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER);
+        Optional<AssetRequests.PayoutTerms> terms = assets.terms(asset, kind, lastDay);
         return accept(
-                lookup.wallet(id),
+                wallet,
                 key,
                 account,
-                PayoutReader.table(
-                        body,
-                        headers.getMediaType().getParameters().get(MediaType.CHARSET_PARAMETER),
-                        nodes.requireNetwork().coinSymbol()));
+                terms,
+                terms.map(it -> PayoutReader.table(body, charset, it.definition()))
+                        .orElseGet(() -> PayoutReader.table(
+                                body, charset, nodes.requireNetwork().coinSymbol())));
     }
 
     /** Hidden, because generators of clients do not know the media type. The operation above names it. */
@@ -156,9 +181,18 @@ public class PayoutResource {
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @RequestKey @NotNull(message = KEY_MISSING) String key,
             @QueryParam("account") @DefaultValue("0") @AccountIndex int account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset,
+            @QueryParam("kind")
+                    @Schema(
+                            description = "With `asset`; transfer when left out",
+                            enumeration = {"transfer", "issue"})
+                    @Nullable
+                    String kind,
+            @QueryParam("lastDay") @Schema(description = "Of an issue", pattern = AssetBodies.LAST_DAY) @Nullable
+                    String lastDay,
             @Context HttpHeaders headers,
             @NotNull byte[] body) {
-        return createPayout(id, key, account, headers, body);
+        return createPayout(id, key, account, asset, kind, lastDay, headers, body);
     }
 
     @GET
@@ -169,6 +203,7 @@ public class PayoutResource {
     @APIResponse(responseCode = "404", description = "unknown-wallet")
     public Views.PayoutList listPayouts(
             @PathParam("id") String id,
+            @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
             @QueryParam("before") @PageCursor @Nullable String before,
             @QueryParam("limit")
                     @DefaultValue("20")
@@ -178,7 +213,11 @@ public class PayoutResource {
                     int limit) {
         Wallet wallet = lookup.wallet(id);
         List<Payout> page = store.list(
-                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), limit);
+                nodes.requireNetwork().hash(),
+                wallet.id(),
+                assetLookup.choice(asset),
+                before == null ? null : new TransferId(before),
+                limit);
         return new Views.PayoutList(
                 page.stream().map(presenter::view).toList(),
                 page.size() < limit ? null : page.getLast().id().value());
@@ -210,9 +249,15 @@ public class PayoutResource {
         return presenter.page(payout, from, limit);
     }
 
-    private Response accept(Wallet wallet, String key, int account, List<PayoutReader.Line> lines) {
-
-        Payouts.Accepted accepted = payouts.submit(reader.payout(wallet, account, lines, key, caller.actor()));
+    private Response accept(
+            Wallet wallet,
+            String key,
+            int account,
+            Optional<AssetRequests.PayoutTerms> terms,
+            List<PayoutReader.Line> lines) {
+        Payouts.Accepted accepted =
+                payouts.submit(terms.map(it -> assets.payout(wallet, account, it, lines, key, caller.actor()))
+                        .orElseGet(() -> reader.payout(wallet, account, lines, key, caller.actor())));
         return Response.accepted(presenter.view(accepted.payout()))
                 .header(
                         "Location",

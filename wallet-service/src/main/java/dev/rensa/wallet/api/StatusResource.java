@@ -1,5 +1,6 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.view.Presenter;
@@ -16,6 +17,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -62,6 +64,7 @@ public class StatusResource {
     @RolesAllowed("reader")
     @Operation(summary = "Returns the network, the health of the nodes, and the number of open transfers")
     public Views.WalletStatusView getStatus() {
+        Optional<StatusView.LedgerView> ledger = nodes.ledger();
         boolean isLimited = caller.scope().isLimited();
         Views.ReconciliationView reconciliation = Views.ReconciliationView.of(tracker.reconciliation());
         return new Views.WalletStatusView(
@@ -81,6 +84,8 @@ public class StatusResource {
                 ring.isOpen() ? "loopback" : "keys",
                 caller.actor(),
                 clock.millis(),
-                isLimited ? new Views.ReconciliationView(0, reconciliation.missingBlocks(), null) : reconciliation);
+                isLimited ? new Views.ReconciliationView(0, reconciliation.missingBlocks(), null) : reconciliation,
+                ledger.map(StatusView.LedgerView::rules).orElse(null),
+                ledger.map(StatusView.LedgerView::timeMillis).orElse(null));
     }
 }

@@ -1,11 +1,15 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.protocol.receipt.ReceiptDocument;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -29,7 +33,10 @@ public class TransferResource {
     private final TransferStore store;
     private final Presenter presenter;
 
-    public TransferResource(TransferStore store, Presenter presenter) {
+    private final Assets assets;
+
+    public TransferResource(TransferStore store, Presenter presenter, Assets assets) {
+        this.assets = assets;
         this.store = store;
         this.presenter = presenter;
     }
@@ -44,6 +51,26 @@ public class TransferResource {
     public Views.TransferView getTransfer(@PathParam("transferId") String transferId) {
         Transfer transfer = find(store, transferId);
         return presenter.transfer(transfer, store.history(transfer.id()));
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Path("{transferId}/receipt")
+    @Operation(summary = "Returns a document that proves offline that a transfer is final")
+    @APIResponse(responseCode = "200", description = "The receipt")
+    @APIResponse(responseCode = "404", description = "unknown-transfer, or a network that mines")
+    @APIResponse(responseCode = "409", description = "no-receipt")
+    public ReceiptDocument getReceipt(@PathParam("transferId") String transferId) {
+        Transfer transfer = find(store, transferId);
+        Transaction paid = transfer.transaction();
+        if (transfer.state() != TransferState.FINAL || paid == null) {
+            throw new ProblemException(
+                    WalletProblem.NO_RECEIPT,
+                    "only a final transfer has a receipt; this one is "
+                            + transfer.state().code());
+        }
+        return assets.ask(node -> node.receipt(paid.id()));
     }
 
     static Transfer find(TransferStore store, String id) {

@@ -185,7 +185,7 @@ public final class WalletDescription implements OASFilter {
 
     private static String types() {
         String type = Stream.concat(
-                        Stream.of("transfer", "received"),
+                        Stream.of("transfer", "received", "asset-transfer", "asset-received"),
                         Stream.of(NoticeType.values()).map(NoticeType::code))
                 .map(name -> name.replace(".", "[.]"))
                 .collect(Collectors.joining("|", "(", ")"));

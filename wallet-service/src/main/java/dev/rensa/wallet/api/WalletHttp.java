@@ -96,7 +96,7 @@ class WalletHttp implements HttpRules {
     public @Nullable ProblemException refusal(Throwable e) {
         String why = sentence(e);
         return switch (e) {
-            case TransferRefusedException refused -> new ProblemException(refused.problem(), why);
+            case TransferRefusedException refused -> new ProblemException(refused.document());
             case BackupException refused -> new ProblemException(refused.problem(), why);
             case InvalidMnemonicException _ -> new ProblemException(WalletProblem.INVALID_MNEMONIC, why);
             case WalletExistsException _ -> new ProblemException(WalletProblem.WALLET_EXISTS, why);

@@ -4,15 +4,18 @@ import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.BelowBaseException;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.RestNode;
+import dev.rensa.wallet.node.Node.BlockPosition;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpNode extends RestNode implements Node {
 
     private final String url;
+    private final QuorumApi quorum;
 
     /**
      * Prepares a client; nothing is sent yet.
@@ -36,12 +40,17 @@ public final class HttpNode extends RestNode implements Node {
     }
 
     private HttpNode(URI url, NodeCalls calls, Duration connectTimeout) {
-        this(url, calls, calls.client(connectTimeout).build(NodeApi.class));
+        this(
+                url,
+                calls,
+                calls.client(connectTimeout).build(NodeApi.class),
+                calls.client(connectTimeout).build(QuorumApi.class));
     }
 
     /** With a client that exists already. */
-    HttpNode(URI url, NodeCalls calls, NodeApi api) {
+    HttpNode(URI url, NodeCalls calls, NodeApi api, QuorumApi quorum) {
         super(calls, api);
+        this.quorum = quorum;
         this.url = url.toString();
     }
 
@@ -76,6 +85,16 @@ public final class HttpNode extends RestNode implements Node {
     @Override
     public Optional<BlockPosition> blockOf(TransactionId transaction) {
         return find(() -> position(api.transaction(transaction.toHex()))).flatMap(Function.identity());
+    }
+
+    @Override
+    public ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException {
+        return calls.command(() -> quorum.receipt(transaction.toHex()));
+    }
+
+    @Override
+    public void close() {
+        calls.close(api, quorum);
     }
 
     private static Optional<BlockPosition> position(TransactionView view) {

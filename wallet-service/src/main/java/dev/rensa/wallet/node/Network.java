@@ -14,6 +14,7 @@ import dev.rensa.protocol.money.Amount;
  * @param halvingInterval blocks after which the subsidy halves, at least 1
  * @param spacingMillis target time between blocks
  * @param isQuorum whether validators make each block final
+ * @param maxTransactionBytes of the largest transaction that fits into a block
  */
 public record Network(
         BlockHash hash,
@@ -25,7 +26,8 @@ public record Network(
         Amount subsidy,
         long halvingInterval,
         long spacingMillis,
-        boolean isQuorum) {
+        boolean isQuorum,
+        int maxTransactionBytes) {
 
     /**
      * Blocks from the one that holds a payment to the tip, both included, after which nothing undoes the payment.

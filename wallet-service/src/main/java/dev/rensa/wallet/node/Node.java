@@ -5,7 +5,10 @@ import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.service.node.RemoteNode;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A node that joined from a snapshot has no blocks up to its base, only their headers. So {@link #block} and
  * {@link #blockOf} tell what this node has, not what the chain holds: {@link CanonicalChain} answers that.
  */
-public interface Node extends RemoteNode {
+public interface Node extends RemoteNode, RemoteAssets {
 
     /** Maximum number of transactions of one {@link #submit}. */
     int MAX_BATCH = 1000;
@@ -40,6 +43,9 @@ public interface Node extends RemoteNode {
 
     /** Where a transaction is on the canonical chain, empty when this node has no block that holds it. */
     Optional<BlockPosition> blockOf(TransactionId transaction);
+
+    /** The receipt of a final transaction. The node refuses if it has none. */
+    ReceiptDocument receipt(TransactionId transaction) throws NodeRefusalException;
 
     /** Identifies a canonical block. */
     record BlockPosition(long height, BlockHash hash) {}

@@ -4,6 +4,7 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.service.node.NodeSources.Contact;
@@ -104,6 +105,14 @@ public final class Nodes {
         return network()
                 .orElseThrow(() -> new NodeUnavailableException(
                         "the network is unknown because no node has responded yet: " + reasons()));
+    }
+
+    /** The rules and the ledger time at the last health check of the best node. */
+    public Optional<StatusView.LedgerView> ledger() {
+        return usable().stream()
+                .findFirst()
+                .map(node -> healthOf(node).status())
+                .map(StatusView::ledger);
     }
 
     /** The usable nodes, the best first. */
@@ -291,7 +300,8 @@ public final class Nodes {
                     genesis.subsidy(),
                     genesis.halvingInterval(),
                     genesis.spacingMillis(),
-                    genesis.quorum().isPresent()));
+                    genesis.quorum().isPresent(),
+                    Math.min(genesis.maxBlockBytes(), Transaction.LARGEST_BYTES)));
         } catch (NodeUnavailableException e) {
             return Optional.empty();
         }

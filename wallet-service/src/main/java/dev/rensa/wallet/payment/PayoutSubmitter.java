@@ -36,7 +36,11 @@ public final class PayoutSubmitter {
         PayoutRequest request = payout.request();
         WalletId wallet = request.from().wallet();
         String key = request.idempotencyKey();
-        Optional<String> counted = payouts.isRepeated(request.network(), wallet, key)
+        boolean isRepeated = payouts.isRepeated(request.network(), wallet, key);
+        if (!isRepeated) {
+            AssetPolicy.requireAllowed(rules.policy(wallet.value()), request.orders());
+        }
+        Optional<String> counted = isRepeated
                 ? Optional.empty()
                 : rules.passAll(
                         wallet.value(),

@@ -57,6 +57,7 @@ public final class TransferSubmitter {
         TransferRequest request = transfer.request();
         Optional<Policy> policy = policy(request);
         if (policy.isPresent()) {
+
             Optional<Approval> approval = approvals.findEarlier(request);
             if (approval.isEmpty() && !isRepeated(request)) {
                 approval = approvals.createIfNeeded(request, policy.get(), json);
@@ -69,7 +70,7 @@ public final class TransferSubmitter {
     }
 
     /** Accepts a transfer. One that needs an approval and has none is refused. */
-    Acceptance accept(PreparedTransfer transfer) {
+    public Acceptance accept(PreparedTransfer transfer) {
         return accept(transfer, policy(transfer.request()));
     }
 
@@ -92,11 +93,15 @@ public final class TransferSubmitter {
     private Acceptance accept(PreparedTransfer transfer, Optional<Policy> policy) {
         wallets.requireUnlocked();
         TransferRequest request = transfer.request();
-        Optional<String> counted = policy.isEmpty() || isRepeated(request)
+        boolean skipsPolicy = policy.isEmpty() || isRepeated(request);
+        if (!skipsPolicy) {
+            AssetPolicy.requireAllowed(policy, List.of(request.order()));
+        }
+        Optional<String> counted = skipsPolicy
                 ? Optional.empty()
                 : rules.pass(
                         request.from().wallet().value(),
-                        policy.get(),
+                        policy.orElseThrow(),
                         DailyLimit.spending(request.order()),
                         request.approval() != null,
                         spendingName(request));

@@ -41,6 +41,8 @@ public enum WalletProblem implements ProblemCode {
     DECIDED(409),
     FIRST_KEY_MUST_BE_ADMIN(409),
     LAST_ADMIN_KEY(409),
+    NO_ASSETS(409),
+    NO_RECEIPT(409),
     NOT_CHANGEABLE(409),
     OTHER_NETWORK(409),
     PERMITS_EVERYBODY(409),
@@ -55,6 +57,7 @@ public enum WalletProblem implements ProblemCode {
     WATCH_ONLY(409),
 
     APPROVAL_NEEDED(422),
+    ASSET_NOT_ALLOWED(422),
     BACKUP_DAMAGED(422),
     BACKUP_OF_OTHER_VERSION(422),
     DAY_LIMIT(422),

@@ -1,19 +1,28 @@
 package dev.rensa.wallet.received;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Effect;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.Account;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -24,6 +33,7 @@ public final class IncomeReader {
 
     private final BlockHash network;
     private final LongFunction<Amount> subsidyAt;
+    private final Function<AssetId, AssetDefinition> definitions;
     private final ReceivedStore store;
     private final Runnable progress;
 
@@ -33,7 +43,13 @@ public final class IncomeReader {
      * @param subsidyAt new coins of the block at a height
      * @param progress called between queries of the store
      */
-    public IncomeReader(BlockHash network, LongFunction<Amount> subsidyAt, ReceivedStore store, Runnable progress) {
+    public IncomeReader(
+            BlockHash network,
+            LongFunction<Amount> subsidyAt,
+            Function<AssetId, AssetDefinition> definitions,
+            ReceivedStore store,
+            Runnable progress) {
+        this.definitions = definitions;
         this.network = network;
         this.subsidyAt = subsidyAt;
         this.store = store;
@@ -54,7 +70,7 @@ public final class IncomeReader {
         Set<PublicKey> paid = new LinkedHashSet<>();
         for (Block block : blocks) {
             paid.add(reward(block).account());
-            block.transactions().forEach(each -> credits(each).forEach(credit -> paid.add(credit.account())));
+            block.transactions().forEach(each -> paid.addAll(recipients(each)));
         }
         Map<PublicKey, Account> owners = new HashMap<>();
 
@@ -75,15 +91,33 @@ public final class IncomeReader {
                     network, miner, reward.amount(), place(block, ReceivedPayment.REWARD_POSITION)));
         }
         for (int i = 0; i < block.transactions().size(); i++) {
-            Transaction transaction = block.transactions().get(i);
-            for (Effect.Credit credit : credits(transaction)) {
-                Account account = owners.get(credit.account());
-                if (account != null) {
-                    received.add(
-                            ReceivedPayment.payment(network, account, transaction, credit.amount(), place(block, i)));
-                }
+            ReceivedPayment.Place place = place(block, i);
+            switch (block.transactions().get(i)) {
+                case CoinTransaction coin ->
+                    recipients(coin).stream()
+                            .map(owners::get)
+                            .filter(Objects::nonNull)
+                            .forEach(account -> received.add(ReceivedPayment.payment(network, account, coin, place)));
+                case AssetTransaction assets ->
+                    ReceivedAssets.byAccount(assets).forEach((key, operations) -> {
+                        Account account = owners.get(key);
+                        if (account != null) {
+                            received.add(ReceivedPayment.assets(
+                                    network, account, assets.sender(), assets(assets, operations), place));
+                        }
+                    });
             }
         }
+    }
+
+    private ReceivedAssets assets(AssetTransaction transaction, List<AssetOperation> operations) {
+        return new ReceivedAssets(
+                transaction.id(),
+                operations.stream()
+                        .map(AssetOperation::asset)
+                        .distinct()
+                        .collect(Collectors.toMap(Function.identity(), definitions)),
+                operations);
     }
 
     private Effect.Credit reward(Block block) {
@@ -96,11 +130,10 @@ public final class IncomeReader {
     }
 
     /** Self-payments are not income. */
-    private static List<Effect.Credit> credits(Transaction transaction) {
-        return Effect.of(transaction).stream()
-                .filter(effect ->
-                        effect instanceof Effect.Credit && !effect.account().equals(transaction.sender()))
-                .map(Effect.Credit.class::cast)
-                .toList();
+    private static Set<PublicKey> recipients(Transaction transaction) {
+        return switch (transaction) {
+            case CoinTransaction coin -> coin.recipient().equals(coin.sender()) ? Set.of() : Set.of(coin.recipient());
+            case AssetTransaction assets -> ReceivedAssets.byAccount(assets).keySet();
+        };
     }
 }

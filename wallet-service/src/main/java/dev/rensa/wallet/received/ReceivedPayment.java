@@ -4,7 +4,8 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import java.util.Locale;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockAtMillis the block's own time, milliseconds since 1970-01-01 UTC
  * @param version steps so far; 1 for one that was seen mined and no more
  * @param chain 0 for the current chain of the network; -1 for the one that it had before it was reset, and so on
+ * @param assets null for coins. Otherwise the amount is 0, and the id is {@link ReceivedAssets#idOf}
  */
 public record ReceivedPayment(
         BlockHash network,
@@ -39,7 +41,8 @@ public record ReceivedPayment(
         long blockAtMillis,
         ReceivedState state,
         int version,
-        int chain) {
+        int chain,
+        @Nullable ReceivedAssets assets) {
 
     /** A reward is listed below the transactions of its block. */
     public static final int REWARD_POSITION = -1;
@@ -48,6 +51,8 @@ public record ReceivedPayment(
     public enum Kind {
         /** A transaction. */
         PAYMENT,
+        /** Operations on assets. */
+        ASSETS,
         /** Subsidy and fees of a block that names the account as its miner. */
         REWARD;
 
@@ -94,16 +99,37 @@ public record ReceivedPayment(
                 blockAtMillis,
                 other,
                 step,
-                0);
+                0,
+                assets);
     }
 
-    static ReceivedPayment payment(BlockHash network, Account account, Transaction paid, Amount amount, Place place) {
+    static ReceivedPayment payment(BlockHash network, Account account, CoinTransaction paid, Place place) {
         Hash id = Hash.of(paid.id().toBytes());
-        return seen(network, id, Kind.PAYMENT, account, paid.sender(), amount, paid.memo(), place);
+        return seen(network, id, Kind.PAYMENT, account, paid.sender(), paid.amount(), paid.memo(), place, null);
+    }
+
+    static ReceivedPayment assets(
+            BlockHash network, Account account, PublicKey sender, ReceivedAssets assets, Place place) {
+        Hash id = ReceivedAssets.idOf(assets.transaction(), account.key());
+        return seen(
+                network,
+                id,
+                Kind.ASSETS,
+                account,
+                sender,
+                Amount.ZERO,
+                assets.operations().getFirst().memo(),
+                place,
+                assets);
+    }
+
+    /** A memo as both databases can keep it. */
+    public static String storable(String memo) {
+        return memo.replace('\u0000', '\uFFFD');
     }
 
     static ReceivedPayment reward(BlockHash network, Account miner, Amount amount, Place place) {
-        return seen(network, Hash.of(place.block().toBytes()), Kind.REWARD, miner, null, amount, "", place);
+        return seen(network, Hash.of(place.block().toBytes()), Kind.REWARD, miner, null, amount, "", place, null);
     }
 
     private static ReceivedPayment seen(
@@ -114,7 +140,8 @@ public record ReceivedPayment(
             @Nullable PublicKey sender,
             Amount amount,
             String memo,
-            Place place) {
+            Place place,
+            @Nullable ReceivedAssets assets) {
         return new ReceivedPayment(
                 network,
                 id,
@@ -124,14 +151,15 @@ public record ReceivedPayment(
                 account.key(),
                 sender,
                 amount,
-                memo.replace('\u0000', '\uFFFD'),
+                storable(memo),
                 place.height(),
                 place.position(),
                 place.block(),
                 place.blockAtMillis(),
                 ReceivedState.MINED,
                 1,
-                0);
+                0,
+                assets);
     }
 
     /** A position in the chain. */

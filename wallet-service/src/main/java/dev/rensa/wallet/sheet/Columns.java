@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,8 @@ public final class Columns {
             Map.entry("摘要", MEMO),
             Map.entry("備考", MEMO));
 
+    private static final Set<String> QUANTITY = Set.of("quantity", "数量", "ポイント");
+
     /** A name, and perhaps a unit in brackets. */
     private static final Pattern HEADING = Pattern.compile("([^(]+)\\(([^()]*)\\)");
 
@@ -46,6 +49,14 @@ public final class Columns {
      * @param unit the text in brackets; empty if there is none
      */
     record Heading(String column, String unit) {
+
+        static Heading ofAsset(String cell) {
+            if (plain(cell).startsWith(COINS) || plain(cell).startsWith("コイン")) {
+                throw new SheetException("a table of an asset has the column `quantity` or `amount`, and no coins");
+            }
+            Heading heading = of(cell);
+            return QUANTITY.contains(heading.column) ? new Heading(COINS, heading.unit) : heading;
+        }
 
         static Heading of(String cell) {
             String text = plain(cell);

@@ -66,6 +66,11 @@ public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
      * @throws SheetException if no line names the columns, or one is unknown or named twice
      */
     public static Sheet read(String text, int maxRows) {
+        return read(text, maxRows, false);
+    }
+
+    /** The same for a table that may be of an asset. Its column {@code quantity} is read as {@link Columns#COINS}. */
+    public static Sheet read(String text, int maxRows, boolean ofAsset) {
         Head head = Head.find(text);
         String table = text.substring(head.start);
         CSVFormat format = CSVFormat.RFC4180
@@ -77,7 +82,9 @@ public record Sheet(char separator, Map<String, String> units, List<Row> rows) {
         long line = head.line;
         try (CSVParser parser = format.parse(new StringReader(table))) {
             Iterator<CSVRecord> records = parser.iterator();
-            List<Heading> headings = records.next().stream().map(Heading::of).toList();
+            List<Heading> headings = records.next().stream()
+                    .map(ofAsset ? Heading::ofAsset : Heading::of)
+                    .toList();
             List<String> names = names(headings, head.line);
             List<Row> rows = new ArrayList<>();
             while (rows.size() <= maxRows) {

@@ -58,7 +58,12 @@ public record WrittenAmount(String number, boolean inCoins) {
 
     /** The number of mon. It has a fraction if the cell has too many decimals. */
     public BigDecimal mon() {
-        return new BigDecimal(number).movePointRight(inCoins ? Amount.COIN_DECIMALS : 0);
+        return units(Amount.COIN_DECIMALS);
+    }
+
+    /** The same for the smallest unit of an asset. */
+    public BigDecimal units(int decimals) {
+        return new BigDecimal(number).movePointRight(inCoins ? decimals : 0);
     }
 
     private static boolean isCoins(String unit, String cell, String symbol) {

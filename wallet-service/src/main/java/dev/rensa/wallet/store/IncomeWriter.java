@@ -88,6 +88,7 @@ final class IncomeWriter {
         }
         long now = income.atMillis();
         sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
+        OperationRows.insertReceived(sql, inserted);
         sql.batch(ReceivedRows.UPDATE, updated, payment -> ReceivedRows.updateValues(payment, now));
         JdbcTransferFeed.append(
                 sql,

@@ -8,6 +8,7 @@ import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -47,10 +48,13 @@ public final class JdbcArchive implements Archive {
             "webhook",
             "webhook_delivery",
             "unknown_transaction",
-            "divergence");
+            "divergence",
+            "transfer_operation",
+            "received_operation",
+            "asset_validity");
 
-    /** Older backups end with this table. */
-    private static final String LAST_REQUIRED = "webhook_delivery";
+    /** Older backups end with one of these tables. */
+    private static final Set<String> EARLIER_ENDS = Set.of("webhook_delivery", "divergence");
 
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
@@ -256,7 +260,7 @@ public final class JdbcArchive implements Archive {
 
         private void end() throws IOException {
             flush();
-            if (tables != TABLES.size() && !table.equals(LAST_REQUIRED)) {
+            if (tables != TABLES.size() && !EARLIER_ENDS.contains(table)) {
                 throw unfitting();
             }
         }

@@ -1,9 +1,15 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.OperationKind;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.PayoutAsset;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.ReplicaId;
 import dev.rensa.wallet.transfer.RequestTakenException;
@@ -18,7 +24,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Payouts and their lines in two tables. */
@@ -26,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcPayoutStore implements PayoutStore {
 
     private static final String SELECT = "SELECT id, network, wallet_id, COALESCE(former_key, idempotency_key)"
-            + " AS request_key, request_hash, created_at, line_count, total, chain FROM payout";
+            + " AS request_key, request_hash, created_at, line_count, total, chain, asset_definition, asset_kind, asset_total"
+            + " FROM payout";
 
     private final WalletDatabase database;
 
@@ -39,13 +46,15 @@ public final class JdbcPayoutStore implements PayoutStore {
         database.fence().write(replica, sql -> {
             insert(sql, payout);
             TransitionWriter.write(sql, database.dialect(), requested);
-            sql.batch(
-                    Sql.insert("payout_line", "payout_id, line, transfer_id"),
-                    IntStream.range(0, requested.size()).boxed().toList(),
-                    line -> Sql.values(
-                            payout.id().value(),
-                            line,
-                            requested.get(line).after().id().value()));
+            AtomicInteger line = new AtomicInteger();
+            sql.batch(Sql.insert("payout_line", "payout_id, line, transfer_id, line_count"), requested, step -> {
+                int count = step.after().order().lines();
+                return Sql.values(
+                        payout.id().value(),
+                        line.getAndAdd(count),
+                        step.after().id().value(),
+                        count);
+            });
         });
     }
 
@@ -65,12 +74,18 @@ public final class JdbcPayoutStore implements PayoutStore {
     }
 
     @Override
-    public List<Payout> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
+    public List<Payout> list(
+            BlockHash network, WalletId wallet, AssetChoice assets, @Nullable TransferId before, int limit) {
+        AssetId asset = assets.asset();
+        String which = asset != null
+                ? " AND asset = ?"
+                : assets.withCoins() && assets.withAssets() ? "" : " AND asset IS NULL";
         return database.query(
-                SELECT + " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
+                SELECT + " WHERE network = ? AND wallet_id = ?" + which + " AND id < ? ORDER BY id DESC LIMIT ?",
                 JdbcPayoutStore::read,
                 network.toHex(),
                 wallet.value(),
+                asset == null ? List.of() : asset.toHex(),
                 before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),
                 limit);
     }
@@ -79,31 +94,41 @@ public final class JdbcPayoutStore implements PayoutStore {
     public List<Transfer> lines(TransferId id, int from, int limit) {
         return database.query(
                 "SELECT " + TransferRows.SELECTED + " FROM transfer JOIN payout_line ON transfer_id = id"
-                        + " WHERE payout_id = ? AND line >= ? ORDER BY line LIMIT ?",
+                        + " WHERE payout_id = ? AND line > ? AND line < ? AND line + COALESCE(line_count, 1) > ? ORDER BY line",
                 TransferRows::read,
                 id.value(),
-                from,
-                limit);
+                from - AssetBody.MAX_OPERATIONS,
+                from + limit,
+                from);
     }
 
     @Override
     public Map<TransferState, Integer> states(TransferId id) {
         Map<TransferState, Integer> states = new EnumMap<>(TransferState.class);
         database.query(
-                        "SELECT state, COUNT(*) FROM transfer JOIN payout_line ON transfer_id = id"
-                                + " WHERE payout_id = ? GROUP BY state",
-                        row -> Map.entry(TransferState.ofCode(row.getString(1)), row.getInt(2)),
+                        "SELECT state, SUM(COALESCE(line_count, 1)), SUM(CASE WHEN state IN ('mined', 'final') THEN left_out END)"
+                                + " FROM transfer JOIN payout_line ON transfer_id = id WHERE payout_id = ? GROUP BY state",
+                        row -> new StateCount(TransferState.ofCode(row.getString(1)), row.getInt(2), row.getInt(3)),
                         id.value())
-                .forEach(state -> states.put(state.getKey(), state.getValue()));
+                .forEach(count -> {
+                    states.merge(count.state(), count.lines() - count.leftOut(), Integer::sum);
+                    if (count.leftOut() > 0) {
+                        states.merge(TransferState.FAILED, count.leftOut(), Integer::sum);
+                    }
+                });
         return states;
     }
 
+    private record StateCount(TransferState state, int lines, int leftOut) {}
+
     private void insert(Sql sql, Payout payout) throws SQLException {
+        PayoutAsset asset = payout.asset();
         try {
             sql.update(
                     Sql.insert(
                             "payout",
-                            "id, network, wallet_id, idempotency_key, request_hash, created_at, line_count, total"),
+                            "id, network, wallet_id, idempotency_key, request_hash, created_at, line_count, total"
+                                    + (asset == null ? "" : ", asset, asset_definition, asset_kind, asset_total")),
                     payout.id().value(),
                     payout.network().toHex(),
                     payout.wallet().value(),
@@ -111,7 +136,14 @@ public final class JdbcPayoutStore implements PayoutStore {
                     payout.requestHash(),
                     payout.createdAtMillis(),
                     payout.lines(),
-                    payout.total());
+                    payout.total(),
+                    asset == null
+                            ? List.of()
+                            : List.of(
+                                    asset.definition().id().toHex(),
+                                    AssetColumns.text(asset.definition().toBytes()),
+                                    asset.kind().code(),
+                                    asset.total()));
         } catch (SQLException e) {
             if (database.dialect().isDuplicate(e)) {
                 throw new RequestTakenException(e);
@@ -121,6 +153,7 @@ public final class JdbcPayoutStore implements PayoutStore {
     }
 
     private static Payout read(ResultSet row) throws SQLException {
+        String definition = row.getString("asset_definition");
         return new Payout(
                 new TransferId(row.getString("id")),
                 BlockHash.fromHex(row.getString("network")),
@@ -130,6 +163,13 @@ public final class JdbcPayoutStore implements PayoutStore {
                 row.getLong("created_at"),
                 row.getInt("line_count"),
                 row.getLong("total"),
-                row.getInt("chain") < 0);
+                row.getInt("chain") < 0,
+                definition == null
+                        ? null
+                        : new PayoutAsset(
+                                AssetDefinition.decode(AssetColumns.bytes(definition)),
+                                OperationKind.ofCode(row.getString("asset_kind"))
+                                        .orElseThrow(),
+                                row.getLong("asset_total")));
     }
 }

@@ -52,7 +52,7 @@ public final class JdbcReceivedStore implements ReceivedStore {
         String owner = account == null ? "wallet_id" : "recipient";
         String older = before == null ? "" : " AND (chain, height, position, id) < (?, ?, ?, ?)";
         return database.query(
-                SELECT + " WHERE network = ? AND " + owner + " = ?" + older
+                SELECT + " WHERE network = ? AND " + owner + " = ? AND operations IS NULL" + older
                         + " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT ?",
                 ReceivedRows::read,
                 network.toHex(),

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Findings;
@@ -67,7 +68,7 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
                         transaction.id().toHex(),
                         network.toHex(),
                         transaction.sender().toHex(),
-                        transaction.recipient().toHex(),
+                        Counterparties.first(transaction).toHex(),
                         TransferRows.encode(transaction)));
         JdbcTransferFeed.append(
                 sql,

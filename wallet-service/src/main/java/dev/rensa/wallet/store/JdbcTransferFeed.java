@@ -1,8 +1,11 @@
 package dev.rensa.wallet.store;
 
+import com.microsoft.playwright.Page;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
@@ -10,6 +13,7 @@ import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
+import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferNotice;
@@ -48,7 +52,8 @@ public final class JdbcTransferFeed implements TransferFeed {
     private static final String SELECT =
             "SELECT seq, transfer_id, transfer_event.version, at, transfer_event.state, actor, cause, network,"
                     + " wallet_id, account_index, sender, kind, " + TransferRows.ORDER_COLUMNS
-                    + ", COALESCE(idempotency_key, former_key) AS named, untimed, mark, request_hash"
+                    + ", COALESCE(idempotency_key, former_key) AS named, untimed, mark, request_hash, obstacles"
+                    + ", CASE WHEN operations IS NOT NULL AND transfer_event.state IN ('mined', 'final') THEN raw END AS mined"
                     + ", COALESCE(resets_before, (SELECT resets FROM network WHERE hash = transfer.network), 0) AS resets"
                     + ", (SELECT COUNT(*) FROM transfer_event AS earlier WHERE earlier.transfer_id = transfer_event.transfer_id"
                     + " AND earlier.version < transfer_event.version AND earlier.state = transfer_event.state) AS repeats"
@@ -133,7 +138,7 @@ public final class JdbcTransferFeed implements TransferFeed {
 
     private List<TransferNotice> transfers(long above, long upTo, Filter filter, int limit) {
         Conditions conditions = new Conditions();
-        conditions.among("transfer_event.state", filter, NoticeType::transferState, TransferState::code);
+        conditions.amongPayments("transfer_event.state", filter, NoticeType::transferState, TransferState::code);
         if (filter.wallet() != null) {
             conditions.is("wallet_id", filter.wallet().value());
         }
@@ -145,7 +150,7 @@ public final class JdbcTransferFeed implements TransferFeed {
 
     private List<ReceivedNotice> received(long above, long upTo, Filter filter, int limit) {
         Conditions conditions = new Conditions();
-        conditions.among("received_event.state", filter, NoticeType::receivedState, ReceivedState::code);
+        conditions.amongPayments("received_event.state", filter, NoticeType::receivedState, ReceivedState::code);
         if (filter.wallet() != null) {
             conditions.is("wallet_id", filter.wallet().value());
         }
@@ -243,6 +248,24 @@ public final class JdbcTransferFeed implements TransferFeed {
             values.add(value);
         }
 
+        /** Assets must be asked for, so that a program for coins never takes them for coins. */
+        <S> void amongPayments(
+                String column, Filter filter, Function<NoticeType, Optional<S>> stateOf, Function<S, String> codeOf) {
+            if (filter.types().isEmpty()) {
+                sql.append(filter.transfer() == null ? " AND operations IS NULL" : "");
+                return;
+            }
+            List<String> either = new ArrayList<>();
+            for (NoticeType type : filter.types().stream().sorted().toList()) {
+                stateOf.apply(type).ifPresent(state -> {
+                    either.add(column + " = ? AND operations IS " + (type.isOfAssets() ? "NOT NULL" : "NULL"));
+                    values.add(codeOf.apply(state));
+                });
+            }
+            matchesNothing = either.isEmpty();
+            sql.append(" AND (").append(String.join(" OR ", either)).append(")");
+        }
+
         /** States of one kind of step, if there are such among the wanted types. */
         <S> void among(
                 String column, Filter filter, Function<NoticeType, Optional<S>> stateOf, Function<S, String> codeOf) {
@@ -261,6 +284,9 @@ public final class JdbcTransferFeed implements TransferFeed {
     }
 
     private static TransferNotice read(ResultSet row) throws SQLException {
+        Order order = TransferRows.readOrder(row);
+        String mined = row.getString("mined");
+        Transaction paid = mined == null ? null : TransferRows.decode(mined);
         return new TransferNotice(
                 row.getLong("seq"),
                 TransferRows.readEvent(row),
@@ -269,8 +295,11 @@ public final class JdbcTransferFeed implements TransferFeed {
                 row.getInt("account_index"),
                 PublicKey.fromHex(row.getString("sender")),
                 row.getString("kind"),
-                TransferRows.readOrder(row),
+                paid instanceof AssetTransaction it && !it.operations().isEmpty()
+                        ? order.withPlan(it.operations())
+                        : order,
                 row.getString("named"),
-                transferName(row));
+                transferName(row),
+                paid == null ? List.of() : AssetColumns.obstacles(row.getString("obstacles")));
     }
 }

@@ -192,7 +192,7 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<Transfer> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
         return select(
-                " WHERE network = ? AND wallet_id = ? AND id < ? ORDER BY id DESC LIMIT ?",
+                " WHERE network = ? AND wallet_id = ? AND operations IS NULL AND id < ? ORDER BY id DESC LIMIT ?",
                 network.toHex(),
                 wallet.value(),
                 before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),

@@ -14,23 +14,24 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Webhooks and their deliveries in two tables. */
 @Singleton
 public final class JdbcWebhookStore implements WebhookStore {
 
-    private static final String SELECT = "SELECT id, label, url, types, wallet_id, position, created_at, created_by,"
-            + " last_seq, last_at, last_result FROM webhook";
+    private static final String SELECT =
+            "SELECT id, label, url, types, asset_types, wallet_id, position, created_at, created_by,"
+                    + " last_seq, last_at, last_result FROM webhook";
 
     private static final String SELECT_DELIVERY =
             "SELECT webhook_id, seq, state, attempts, next_at, last_at, last_result FROM webhook_delivery";
 
     private static final String INSERT =
-            "INSERT INTO webhook (id, label, url, sealed_secret, types, wallet_id, position, created_at, created_by)"
-                    + " SELECT ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT COUNT(*) FROM webhook) < "
+            "INSERT INTO webhook (id, label, url, sealed_secret, types, asset_types, wallet_id, position, created_at, created_by)"
+                    + " SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE (SELECT COUNT(*) FROM webhook) < "
                     + Webhook.MAX_WEBHOOKS;
 
     /** Only one replica at a time delivers to a webhook. */
@@ -50,7 +51,7 @@ public final class JdbcWebhookStore implements WebhookStore {
 
     @Override
     public boolean add(Webhook webhook, String sealedSecret) {
-        String types = webhook.types().stream().sorted().map(NoticeType::code).collect(Collectors.joining(","));
+
         String wallet = webhook.wallet() == null ? null : webhook.wallet().value();
         int added = database.update(
                 INSERT,
@@ -58,7 +59,8 @@ public final class JdbcWebhookStore implements WebhookStore {
                 webhook.label(),
                 webhook.url().toString(),
                 sealedSecret,
-                types,
+                types(webhook, false),
+                types(webhook, true),
                 Sql.typed(wallet, JDBCType.VARCHAR),
                 webhook.position(),
                 webhook.createdAtMillis(),
@@ -199,19 +201,25 @@ public final class JdbcWebhookStore implements WebhookStore {
                 Delivery.DEAD);
     }
 
+    private static String types(Webhook webhook, boolean ofAssets) {
+        return webhook.types().stream()
+                .filter(type -> type.isOfAssets() == ofAssets)
+                .sorted()
+                .map(NoticeType::code)
+                .collect(Collectors.joining(","));
+    }
+
     private static Webhook read(ResultSet row) throws SQLException {
-        String types = row.getString("types");
+        String types = row.getString("types") + "," + Objects.requireNonNullElse(row.getString("asset_types"), "");
         String wallet = row.getString("wallet_id");
         String result = row.getString("last_result");
         return new Webhook(
                 row.getString("id"),
                 row.getString("label"),
                 URI.create(row.getString("url")),
-                types.isEmpty()
-                        ? Set.of()
-                        : Arrays.stream(types.split(",", -1))
-                                .flatMap(type -> NoticeType.named(type).stream())
-                                .collect(Collectors.toUnmodifiableSet()),
+                Arrays.stream(types.split(",", -1))
+                        .flatMap(type -> NoticeType.named(type).stream())
+                        .collect(Collectors.toUnmodifiableSet()),
                 wallet == null ? null : new WalletId(wallet),
                 row.getLong("position"),
                 row.getLong("created_at"),

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ReceivedRows {
 
     /** The immutable columns that the table of events does not have. */
-    static final String PAYMENT_COLUMNS = "id, kind, wallet_id, account_index, recipient, sender, amount, memo";
+    static final String PAYMENT_COLUMNS =
+            "id, kind, wallet_id, account_index, recipient, sender, amount, memo, operations";
 
     /** The immutable columns, followed by the mutable ones. */
     static final String COLUMNS = "network, " + PAYMENT_COLUMNS + ", height, position, block, block_at, state, version";
@@ -37,6 +39,7 @@ final class ReceivedRows {
 
     static List<@Nullable Object> insertValues(ReceivedPayment payment, long atMillis) {
         PublicKey sender = payment.sender();
+        ReceivedAssets assets = payment.assets();
         return Sql.values(
                 payment.network().toHex(),
                 payment.id().toHex(),
@@ -47,6 +50,7 @@ final class ReceivedRows {
                 Sql.typed(sender == null ? null : sender.toHex(), JDBCType.VARCHAR),
                 payment.amount().mon(),
                 payment.memo(),
+                Sql.typed(assets == null ? null : AssetColumns.encode(assets), JDBCType.VARCHAR),
                 mutable(payment),
                 atMillis);
     }
@@ -73,6 +77,7 @@ final class ReceivedRows {
     /** Reads {@link #SELECTED}. */
     static ReceivedPayment read(ResultSet row) throws SQLException {
         String sender = row.getString("sender");
+        String operations = row.getString("operations");
         return new ReceivedPayment(
                 BlockHash.fromHex(row.getString("network")),
                 Hash.fromHex(row.getString("id")),
@@ -89,6 +94,7 @@ final class ReceivedRows {
                 row.getLong("block_at"),
                 ReceivedState.ofCode(row.getString("state")),
                 row.getInt("version"),
-                row.getInt("chain"));
+                row.getInt("chain"),
+                operations == null ? null : AssetColumns.received(operations));
     }
 }

@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
@@ -26,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 /** Maps transfers to and from rows. */
 final class TransferRows {
 
-    /** The columns that {@link #readOrder} reads. */
-    static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo";
+    /** The columns that {@link #readOrder} reads, beside {@code sender}. */
+    static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo, operations";
 
     /** The columns that any step may change. */
     static final String PROGRESS_COLUMNS = "state, version, updated_at, height, block, reason_code, reason";
 
     /** The columns that change with the nonce or the transaction. */
-    static final String SIGNING_COLUMNS = "nonce, raw, transaction_id";
+    static final String SIGNING_COLUMNS = "nonce, raw, transaction_id, obstacles, left_out";
 
     private static final String COLUMNS = "id, network, wallet_id, account_index, sender, kind, " + ORDER_COLUMNS
             + ", idempotency_key, request_hash, created_at, " + PROGRESS_COLUMNS + ", " + SIGNING_COLUMNS + ", mark";
@@ -55,6 +56,7 @@ final class TransferRows {
         Transfer.Request request = transfer.request();
         Order order = request.order();
         Hash mark = request.mark();
+        AssetOrder assets = order.assets();
         return Sql.values(
                 transfer.id().value(),
                 payer.network().toHex(),
@@ -62,11 +64,12 @@ final class TransferRows {
                 payer.account(),
                 payer.sender().toHex(),
                 request.kind(),
-                order.recipient().toHex(),
+                assets == null ? order.recipient().toHex() : Transfer.ASSETS,
                 order.amount().mon(),
                 order.fee().mon(),
                 order.validUntil(),
                 order.memo(),
+                text(assets == null ? null : AssetColumns.encode(assets)),
                 text(request.idempotencyKey()),
                 request.hash(),
                 request.createdAtMillis(),
@@ -94,7 +97,9 @@ final class TransferRows {
         return List.of(
                 Sql.typed(transfer.nonce(), JDBCType.BIGINT),
                 text(transaction == null ? null : encode(transaction)),
-                text(transaction == null ? null : transaction.id().toHex()));
+                text(transaction == null ? null : transaction.id().toHex()),
+                text(AssetColumns.encode(transfer.signing().obstacles())),
+                transfer.linesLeftOut());
     }
 
     static String encode(Transaction transaction) {
@@ -164,7 +169,11 @@ final class TransferRows {
                         row.getLong("updated_at"),
                         reasonCode == null ? null : new Transfer.Reason(reasonCode, row.getString("reason")),
                         row.getInt("chain")),
-                new Transfer.Signing(Sql.nullableLong(row, "nonce"), raw == null ? null : decode(raw), List.of()),
+                new Transfer.Signing(
+                        Sql.nullableLong(row, "nonce"),
+                        raw == null ? null : decode(raw),
+                        List.of(),
+                        AssetColumns.obstacles(row.getString("obstacles"))),
                 block == null ? null : new FollowedBlock(row.getLong("height"), BlockHash.fromHex(block)));
     }
 
@@ -179,6 +188,14 @@ final class TransferRows {
     }
 
     static Order readOrder(ResultSet row) throws SQLException {
+        String operations = row.getString("operations");
+        if (operations != null) {
+            return Order.ofAssets(
+                    PublicKey.fromHex(row.getString("sender")),
+                    AssetColumns.order(operations),
+                    Amount.ofMon(row.getLong("fee")),
+                    row.getString("memo"));
+        }
         return new Order(
                 PublicKey.fromHex(row.getString("recipient")),
                 Amount.ofMon(row.getLong("amount")),

@@ -45,6 +45,8 @@ final class TransitionWriter {
             }
             throw e;
         }
+        OperationRows.insertTransfers(
+                sql, changes.stream().map(TransferRows.Change::after).toList());
     }
 
     private static List<@Nullable Object> event(Transition transition, long sequence) {

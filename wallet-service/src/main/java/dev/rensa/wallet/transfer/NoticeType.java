@@ -26,39 +26,61 @@ public enum NoticeType {
     CHAIN_AHEAD,
 
     /** The chain lost final blocks. */
-    CHAIN_BEHIND;
+    CHAIN_BEHIND,
+    ASSET_TRANSFER_REQUESTED,
+    ASSET_TRANSFER_RESERVED,
+    ASSET_TRANSFER_SIGNED,
+    ASSET_TRANSFER_SUBMITTED,
+    ASSET_TRANSFER_MINED,
+    ASSET_TRANSFER_FINAL,
+    ASSET_TRANSFER_FAILED,
+    ASSET_TRANSFER_REPLACED,
+    ASSET_TRANSFER_EXPIRED,
+    ASSET_RECEIVED_MINED,
+    ASSET_RECEIVED_FINAL,
+    ASSET_RECEIVED_ORPHANED;
 
+    private static final String ASSET = "ASSET_";
     private static final String TRANSFER = "TRANSFER_";
     private static final String RECEIVED = "RECEIVED_";
 
-    static NoticeType of(TransferState state) {
-        return valueOf(TRANSFER + state.name());
+    static NoticeType of(TransferState state, boolean ofAssets) {
+        return valueOf((ofAssets ? ASSET : "") + TRANSFER + state.name());
     }
 
-    static NoticeType of(ReceivedState state) {
-        return valueOf(RECEIVED + state.name());
+    static NoticeType of(ReceivedState state, boolean ofAssets) {
+        return valueOf((ofAssets ? ASSET : "") + RECEIVED + state.name());
+    }
+
+    public boolean isOfAssets() {
+        return name().startsWith(ASSET);
+    }
+
+    /** The part of the code before the state, such as {@code asset-transfer}. */
+    public String subject() {
+        return code().substring(0, code().indexOf('.'));
     }
 
     /** The state that a transfer came to, if it is a step of one. */
     public Optional<TransferState> transferState() {
         return Arrays.stream(TransferState.values())
-                .filter(state -> of(state) == this)
+                .filter(state -> of(state, isOfAssets()) == this)
                 .findFirst();
     }
 
     /** The state that a received payment came to, if it is a step of one. */
     public Optional<ReceivedState> receivedState() {
         return Arrays.stream(ReceivedState.values())
-                .filter(state -> of(state) == this)
+                .filter(state -> of(state, isOfAssets()) == this)
                 .findFirst();
     }
 
     /** The name in API and database, such as {@code transfer.final}. */
     public String code() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '.');
+        return name().replace(ASSET, "asset-").toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    /** The types that a name means: one, or with {@code transfer}, {@code received} or {@code chain} all of those; none if unknown. */
+    /** The types that a name means: one, or with a subject all of its types; none if unknown. */
     public static Set<NoticeType> named(String name) {
         Set<NoticeType> named = EnumSet.noneOf(NoticeType.class);
         for (NoticeType type : values()) {

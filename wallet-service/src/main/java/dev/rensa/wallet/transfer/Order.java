@@ -2,17 +2,41 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.transaction.TransferBody;
+import dev.rensa.wallet.asset.AssetOrder;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a payment.
  *
- * @param amount at least 1 mon
+ * @param amount at least 1 mon; 0 for assets
  * @param validUntil last height at which it may be mined; 0 for always
  * @param memo at most 256 bytes of UTF-8
+ * @param assets null for a payment of coins
  */
-public record Order(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo) {
+public record Order(
+        PublicKey recipient,
+        Amount amount,
+        Amount fee,
+        long validUntil,
+        String memo,
+        @Nullable AssetOrder assets) {
+
+    /** A payment of coins. */
+    public Order(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo) {
+        this(recipient, amount, fee, validUntil, memo, null);
+    }
+
+    /** Operations on assets. They move no coins, and the sender stands as the recipient. */
+    public static Order ofAssets(PublicKey sender, AssetOrder assets, Amount fee, String memo) {
+        return new Order(sender, Amount.ZERO, fee, 0, memo, assets);
+    }
 
     /** An order without fee, expiry or memo. */
     public static Order of(PublicKey recipient, Amount amount) {
@@ -29,31 +53,57 @@ public record Order(PublicKey recipient, Amount amount, Amount fee, long validUn
     }
 
     public Order withFee(Amount newFee) {
-        return new Order(recipient, amount, newFee, validUntil, memo);
+        return new Order(recipient, amount, newFee, validUntil, memo, assets);
     }
 
     public Order withValidUntil(long height) {
-        return new Order(recipient, amount, fee, height, memo);
+        return new Order(recipient, amount, fee, height, memo, assets);
     }
 
     public Order withMemo(String newMemo) {
-        return new Order(recipient, amount, fee, validUntil, newMemo);
+        return new Order(recipient, amount, fee, validUntil, newMemo, assets);
     }
 
-    /** The unsigned transaction that pays this order. */
+    /** The same assets, paid with other operations. */
+    public Order withPlan(List<AssetOperation> operations) {
+        return ofAssets(recipient, requireAssets().withPlan(operations), fee, memo);
+    }
+
+    public AssetOrder requireAssets() {
+        return Objects.requireNonNull(assets, "the order is a payment of coins");
+    }
+
+    /** An order with the same expiry that only uses up the nonce. For assets it needs no coins except its fee. */
+    public Order cancelling(PublicKey sender, Amount newFee) {
+        return assets == null
+                ? selfPayment(sender, newFee, validUntil)
+                : withPlan(List.of()).withFee(newFee);
+    }
+
+    /** The unsigned transaction that pays this order of coins. */
     public TransferBody toBody(int networkId, PublicKey sender, long nonce) {
         return new TransferBody(networkId, sender, nonce, recipient, amount, fee, validUntil, memo);
     }
 
     /** Whether a transaction pays this order. Its fee and expiry may differ. */
     boolean isPaidBy(Transaction candidate) {
-        return candidate.recipient().equals(recipient)
-                && candidate.amount().equals(amount)
-                && candidate.memo().equals(memo);
+        return switch (candidate) {
+            case CoinTransaction coin ->
+                assets == null
+                        && coin.recipient().equals(recipient)
+                        && coin.amount().equals(amount)
+                        && coin.memo().equals(memo);
+            case AssetTransaction it -> assets != null && assets.isPaidBy(it.operations());
+        };
     }
 
     /** A payment that only uses up a nonce, to fill a gap or to cancel a transfer. */
     public static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
         return of(account, Amount.ofMon(1)).withFee(fee).withValidUntil(validUntil);
+    }
+
+    /** The number of lines that it is in a payout. */
+    public int lines() {
+        return assets == null ? 1 : assets.wanted().size();
     }
 }

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.key.WalletId;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +29,16 @@ public interface PayoutStore {
      * @param before only older ones than this, when given
      * @param limit 1 to 1,000
      */
-    List<Payout> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit);
+    List<Payout> list(BlockHash network, WalletId wallet, AssetChoice assets, @Nullable TransferId before, int limit);
 
     /**
-     * The transfers of a payout in the order of its lines.
+     * The transfers that have some lines of a payout, in the order of the lines.
      *
      * @param from first line, counted from 0
      * @param limit 1 to 1,000
      */
     List<Transfer> lines(TransferId id, int from, int limit);
 
-    /** How many of its transfers are in which state. */
+    /** How many of its lines are in which state. A line that a mined transaction lacks has failed. */
     Map<TransferState, Integer> states(TransferId id);
 }

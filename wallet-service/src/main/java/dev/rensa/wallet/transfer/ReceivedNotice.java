@@ -12,6 +12,6 @@ public record ReceivedNotice(long sequence, long atMillis, ReceivedPayment payme
 
     @Override
     public NoticeType type() {
-        return NoticeType.of(payment.state());
+        return NoticeType.of(payment.state(), payment.assets() != null);
     }
 }

@@ -3,8 +3,12 @@ package dev.rensa.wallet.transfer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.execution.Reservation;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
 import java.util.ArrayList;
@@ -27,7 +31,10 @@ public record Transfer(
     /** A transfer that a client requested. */
     public static final String PAYMENT = "payment";
 
-    /** One mon from the sender to itself, to fill a nonce that others wait for. */
+    /** Operations on assets that a client requested. */
+    public static final String ASSETS = "assets";
+
+    /** One mon from the sender to itself, or no operations, to fill a nonce that others wait for. */
     public static final String GAP_FILLER = "mend";
 
     /** Reason code of a transfer that was unsigned in a backup and may have been paid since. */
@@ -50,7 +57,7 @@ public record Transfer(
     /**
      * What was requested. It never changes.
      *
-     * @param kind {@link #PAYMENT} or {@link #GAP_FILLER}
+     * @param kind {@link #PAYMENT}, {@link #ASSETS} or {@link #GAP_FILLER}
      * @param hash SHA-256 of the request, in hexadecimal: distinguishes a repeated request from a different one
      * @param mark the auxiliary randomness of its signatures, see {@link Marks}; null if it was accepted by a version that
      *     signed with fresh randomness
@@ -97,8 +104,17 @@ public record Transfer(
      * @param nonce from RESERVED on
      * @param transaction from SIGNED on: the one that is submitted to the nodes, or that was mined
      * @param former earlier ones that it replaces; one of them may be mined instead
+     * @param obstacles why the wallet left operations out of the last transaction that it signed
      */
-    public record Signing(@Nullable Long nonce, @Nullable Transaction transaction, List<Transaction> former) {
+    public record Signing(
+            @Nullable Long nonce,
+            @Nullable Transaction transaction,
+            List<Transaction> former,
+            List<Obstacle> obstacles) {
+
+        public Signing(@Nullable Long nonce, @Nullable Transaction transaction, List<Transaction> former) {
+            this(nonce, transaction, former, List.of());
+        }
 
         private static Signing unsigned(@Nullable Long nonce, List<Transaction> former) {
             return new Signing(nonce, null, former);
@@ -107,12 +123,12 @@ public record Transfer(
         /** Makes a transaction the current one. The one that it replaces becomes a former one. */
         private Signing with(Transaction next) {
             if (transaction == null || transaction.equals(next)) {
-                return new Signing(next.nonce(), next, former);
+                return new Signing(next.nonce(), next, former, obstacles);
             }
             List<Transaction> all = new ArrayList<>(former);
             all.add(transaction);
             all.remove(next);
-            return new Signing(next.nonce(), next, List.copyOf(all));
+            return new Signing(next.nonce(), next, List.copyOf(all), obstacles);
         }
     }
 
@@ -142,7 +158,28 @@ public record Transfer(
 
     /** With the earlier transactions that the store keeps apart. */
     public Transfer withFormer(List<Transaction> former) {
-        return new Transfer(id, payer, request, status, new Signing(nonce(), transaction(), former), minedIn);
+        return new Transfer(
+                id, payer, request, status, new Signing(nonce(), transaction(), former, signing.obstacles()), minedIn);
+    }
+
+    /** Before its next transaction is signed. */
+    public Transfer withObstacles(List<Obstacle> obstacles) {
+        return new Transfer(
+                id, payer, request, status, new Signing(nonce(), transaction(), signing.former(), obstacles), minedIn);
+    }
+
+    /** A new request with the lots that were chosen for it. */
+    public Transfer planned(List<AssetOperation> plan) {
+        return requested(
+                id,
+                payer,
+                new Request(
+                        request.kind(),
+                        order().withPlan(plan),
+                        request.idempotencyKey(),
+                        request.hash(),
+                        request.mark(),
+                        request.createdAtMillis()));
     }
 
     /** Waiting for a nonce, and not held. */
@@ -251,7 +288,7 @@ public record Transfer(
     public long cost() {
         long cost = order().cost().mon();
         for (Transaction each : transactions()) {
-            cost = Math.max(cost, Reservation.NONE.with(each).debits().mon());
+            cost = Math.max(cost, each.cost().mon());
         }
         return cost;
     }
@@ -269,9 +306,49 @@ public record Transfer(
     public long validUntil() {
         long last = order().validUntil();
         for (Transaction each : transactions()) {
-            last = last == 0 || each.validUntil() == 0 ? 0 : Math.max(last, each.validUntil());
+            last = later(last, each instanceof CoinTransaction coin ? coin.validUntil() : 0);
         }
         return last;
+    }
+
+    /** The same for assets, as a ledger time. */
+    public long validUntilMillis() {
+        AssetOrder assets = order().assets();
+        long last = assets == null ? 0 : assets.validUntilMillis();
+        for (Transaction each : transactions()) {
+            last = later(last, each instanceof AssetTransaction it ? it.validUntilMillis() : 0);
+        }
+        return last;
+    }
+
+    private static long later(long deadline, long other) {
+        return deadline == 0 || other == 0 ? 0 : Math.max(deadline, other);
+    }
+
+    /** The operations of its current transaction, or of its plan before it has one. None for coins. */
+    public List<AssetOperation> paidOperations() {
+        if (signing.transaction() instanceof AssetTransaction signed) {
+            return signed.operations();
+        }
+        AssetOrder assets = order().assets();
+        return assets == null ? List.of() : assets.plan();
+    }
+
+    /** Its order with the fee and the lots of its current transaction. */
+    public Order offeredOrder() {
+        Transaction signed = signing.transaction();
+        Order offered = signed == null ? order() : order().withFee(signed.fee());
+        return offered.assets() == null ? offered : offered.withPlan(paidOperations());
+    }
+
+    /** The number of lines of a payout that its current transaction does not pay. */
+    public int linesLeftOut() {
+        AssetOrder assets = order().assets();
+        return assets == null || !assets.isSeparable()
+                ? 0
+                : (int) assets.partsIn(paidOperations()).stream()
+                        .filter(List::isEmpty)
+                        .count();
     }
 
     /** Whether a transaction pays what was ordered; one that only uses up the nonce does not. */

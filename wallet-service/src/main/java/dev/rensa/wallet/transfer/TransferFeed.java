@@ -20,7 +20,7 @@ public interface TransferFeed {
      *
      * @param wallet of this wallet alone
      * @param transfer of this transfer alone
-     * @param types of one of these alone; if empty, all about transfers and received payments
+     * @param types of one of these alone; if empty, all about transfers and received payments of coins, and all of the one transfer
      */
     record Filter(@Nullable WalletId wallet, @Nullable TransferId transfer, Set<NoticeType> types) {
 

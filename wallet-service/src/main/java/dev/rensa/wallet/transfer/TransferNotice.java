@@ -2,7 +2,9 @@ package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.key.WalletId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequence its sequence number, from 1
  * @param name see {@link Notice#name()}
+ * @param order for assets that are mined, with the operations of the mined transaction as its plan
+ * @param obstacles why a mined transaction lacks lines of a payout
  */
 public record TransferNotice(
         long sequence,
@@ -21,12 +25,13 @@ public record TransferNotice(
         String kind,
         Order order,
         @Nullable String idempotencyKey,
-        String name)
+        String name,
+        List<Obstacle> obstacles)
         implements Notice {
 
     @Override
     public NoticeType type() {
-        return NoticeType.of(event.state());
+        return NoticeType.of(event.state(), order.assets() != null);
     }
 
     @Override

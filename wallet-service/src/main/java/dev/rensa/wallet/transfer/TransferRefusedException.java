@@ -1,7 +1,11 @@
 package dev.rensa.wallet.transfer;
 
+import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.service.http.RejectionStatus;
 import dev.rensa.wallet.problem.WalletProblem;
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /** A transfer was not accepted, and nothing of it was kept. The message is a sentence for the client. */
 public final class TransferRefusedException extends RuntimeException {
@@ -9,11 +13,20 @@ public final class TransferRefusedException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final WalletProblem problem;
+    private final @Nullable WalletProblem problem;
+    private final transient Problem document;
 
     public TransferRefusedException(WalletProblem problem, String message) {
         super(message);
         this.problem = problem;
+        this.document = problem.problem(message);
+    }
+
+    /** An operation breaks a rule of the ledger. */
+    public TransferRefusedException(Rejection rejection) {
+        super(rejection.detail());
+        this.problem = null;
+        this.document = Problem.of(RejectionStatus.of(rejection.reason()), rejection);
     }
 
     /** The answer depends on transactions that the wallet has not examined yet. */
@@ -24,7 +37,12 @@ public final class TransferRefusedException extends RuntimeException {
                         + "repeat the request later");
     }
 
-    public WalletProblem problem() {
+    public Problem document() {
+        return document;
+    }
+
+    /** Null if the code is one of the protocol. */
+    public @Nullable WalletProblem problem() {
         return problem;
     }
 }

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.key.Account;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
  * @param actor the requester, for the audit log
  * @param approval id of the approval that becomes this transfer, if one does
+ * @param snapshot what the operations of an order of assets depend on; null for coins
  */
 public record TransferRequest(
         BlockHash network,
@@ -18,7 +20,20 @@ public record TransferRequest(
         @Nullable String idempotencyKey,
         String requestHash,
         String actor,
-        @Nullable String approval) {
+        @Nullable String approval,
+        @Nullable AssetSnapshot snapshot) {
+
+    /** Creates a request for coins. */
+    public TransferRequest(
+            BlockHash network,
+            Account from,
+            Order order,
+            @Nullable String idempotencyKey,
+            String requestHash,
+            String actor,
+            @Nullable String approval) {
+        this(network, from, order, idempotencyKey, requestHash, actor, approval, null);
+    }
 
     /** Creates a request that needed no approval. */
     public TransferRequest(

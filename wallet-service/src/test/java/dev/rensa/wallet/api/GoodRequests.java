@@ -74,6 +74,7 @@ final class GoodRequests {
         wallets();
         transfers();
         payouts();
+        assets();
         approvals();
         others();
         vault();
@@ -140,6 +141,28 @@ final class GoodRequests {
         String payout = good("POST /wallets/{id}/payouts", Map.of("id", "faucet"), "{\"lines\":[" + PAYMENT + "]}");
         good("GET /wallets/{id}/payouts", Map.of("id", "faucet"), null);
         good("GET /wallets/{id}/payouts/{payoutId}", Map.of("id", "faucet", "payoutId", payout), null);
+    }
+
+    private void assets() throws IOException, InterruptedException {
+        String define = "{\"operations\":[{\"kind\":\"define\",\"definition\":{\"symbol\":\"FUZZ\"}},"
+                + "{\"kind\":\"issue\",\"asset\":\"FUZZ\",\"amount\":5,\"recipient\":\"" + ADDRESS + "\"}]}";
+        Map<String, String> transfer =
+                Map.of("transferId", good("POST /wallets/{id}/operations", Map.of("id", "faucet"), define));
+        Request look = request("GET /transfers/{transferId}", transfer, null);
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            mine.run();
+            return client.send(look, null).body().contains("\"state\":\"final\"");
+        });
+        ids.add("FUZZ");
+        Map<String, String> asset = Map.of("asset", "FUZZ");
+        good("GET /transfers/{transferId}/receipt", transfer, null);
+        good("GET /wallets/{id}/assets", Map.of("id", "faucet"), null);
+        good("GET /assets", Map.of(), null);
+        good("GET /assets/{asset}", asset, null);
+        good("PUT /assets/{asset}/validity", asset, "{\"months\":6}");
+        good("GET /assets/{asset}/statement", asset, null);
+        good("GET /assets/{asset}/statement.csv", asset, null);
+        good("GET /genesis", Map.of(), null);
     }
 
     private void approvals() throws IOException, InterruptedException {

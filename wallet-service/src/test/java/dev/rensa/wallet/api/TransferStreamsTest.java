@@ -297,6 +297,7 @@ class TransferStreamsTest {
                 "payment",
                 Order.of(KEY, Amount.ofMon(1)),
                 null,
-                "name");
+                "name",
+                List.of());
     }
 }

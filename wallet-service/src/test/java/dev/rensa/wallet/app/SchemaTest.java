@@ -59,7 +59,9 @@ class SchemaTest {
                         Map.entry("V44__webhook_types.sql", -1303415878),
                         Map.entry("V45__former_chain.sql", -2101570768),
                         Map.entry("V46__requested_transfers.sql", 865126442),
-                        Map.entry("V47__reconciliation.sql", -922059857));
+                        Map.entry("V47__reconciliation.sql", -922059857),
+                        Map.entry("V50__assets.sql", -1880205890),
+                        Map.entry("V60__key_wallets.sql", 2127537797));
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.api.Problem;
 import dev.rensa.protocol.api.route.NodeApi;
+import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodeUnavailableException;
@@ -95,9 +96,9 @@ class HttpNodeTest {
     }
 
     private static HttpNode node(InvocationHandler calls) {
-        NodeApi api =
-                (NodeApi) Proxy.newProxyInstance(NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class}, calls);
+        Object api = Proxy.newProxyInstance(
+                NodeApi.class.getClassLoader(), new Class<?>[] {NodeApi.class, QuorumApi.class}, calls);
         URI url = URI.create("http://node");
-        return new HttpNode(url, new NodeCalls(url, Duration.ofSeconds(1)), api);
+        return new HttpNode(url, new NodeCalls(url, Duration.ofSeconds(1)), (NodeApi) api, (QuorumApi) api);
     }
 }

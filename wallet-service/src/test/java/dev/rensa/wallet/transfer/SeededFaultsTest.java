@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -137,7 +138,8 @@ class SeededFaultsTest {
                 .as("with -Dseed=%d", seed)
                 .containsExactlyInAnyOrderElementsOf(chain.blocks().stream()
                         .flatMap(block -> block.transactions().stream())
-                        .filter(each -> each.recipient().equals(RECIPIENT))
+                        .filter(each -> each instanceof CoinTransaction coin
+                                && coin.recipient().equals(RECIPIENT))
                         .toList());
         if (!faults.contains(Fault.TWIN_PAYS)) {
             assertThat(payments).as("with -Dseed=%d", seed).allMatch(each -> each.state() == TransferState.FINAL);

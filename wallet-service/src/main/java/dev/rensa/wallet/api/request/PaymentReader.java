@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the bodies of transfers and payouts, and resolves their default fee and expiry. Thread-safe. */
 public final class PaymentReader {
 
-    private static final String DEFAULT_URGENCY = "soon";
+    static final String DEFAULT_URGENCY = "soon";
 
     private final Nodes nodes;
     private final AccountViews accounts;

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
@@ -12,7 +13,6 @@ import dev.rensa.wallet.sheet.Sheet;
 import dev.rensa.wallet.sheet.SheetException;
 import dev.rensa.wallet.sheet.Workbook;
 import dev.rensa.wallet.sheet.WrittenAmount;
-import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Payout;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -62,10 +62,22 @@ public final class PayoutReader {
      * @param symbol of the network's coin
      */
     public static List<Line> table(byte[] file, @Nullable String charset, String symbol) {
+        return table(file, charset, symbol, Amount.COIN_DECIMALS, false);
+    }
+
+    /** The same for an asset. The column {@code quantity} takes the place of {@code coins}. */
+    public static List<Line> table(byte[] file, @Nullable String charset, AssetDefinition asset) {
+        return table(file, charset, asset.symbol(), asset.decimals(), true).stream()
+                .map(line -> new Line(line.transfer().ofAsset(), line.textLine(), line.problem()))
+                .toList();
+    }
+
+    private static List<Line> table(
+            byte[] file, @Nullable String charset, String symbol, int decimals, boolean ofAsset) {
         try {
             String text = Workbook.isOne(file) ? Workbook.text(file) : SavedText.decode(file, charset);
             // One more row may be the total.
-            Sheet sheet = Sheet.read(text, Payout.MAX_LINES + 1);
+            Sheet sheet = Sheet.read(text, Payout.MAX_LINES + 1, ofAsset);
             List<Sheet.Row> rows = sheet.rows();
             boolean hasTotal = rows.size() > 1 && rows.getLast().isTotal();
             List<Sheet.Row> payments = hasTotal ? rows.subList(0, rows.size() - 1) : rows;
@@ -73,7 +85,7 @@ public final class PayoutReader {
             List<Line> lines = new ArrayList<>();
             payments.forEach(row -> lines.add(line(sheet, row, symbol)));
             if (hasTotal && lines.stream().allMatch(line -> line.problem() == null)) {
-                wrongTotal(sheet, payments, symbol).ifPresent(lines::add);
+                wrongTotal(sheet, payments, symbol, decimals).ifPresent(lines::add);
             }
             return lines;
         } catch (SheetException e) {
@@ -82,12 +94,12 @@ public final class PayoutReader {
     }
 
     /** Checks every line before any is accepted. */
-    static List<Order> orders(List<Line> lines, Function<RequestBodies.NewTransfer, Order> reader) {
+    static <T> List<T> orders(List<Line> lines, Function<RequestBodies.NewTransfer, T> reader) {
         if (lines.isEmpty()) {
             throw ProblemException.malformed("the payout has no lines");
         }
         requireFewEnough(lines.size());
-        List<Order> orders = new ArrayList<>(lines.size());
+        List<T> orders = new ArrayList<>(lines.size());
         List<String> wrong = new ArrayList<>();
         for (int number = 0; number < lines.size(); number++) {
             Line line = lines.get(number);
@@ -149,22 +161,21 @@ public final class PayoutReader {
     }
 
     /** A total that differs from the sum shows that a row is missing or was misread. */
-    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments, String symbol) {
+    private static Optional<Line> wrongTotal(Sheet sheet, List<Sheet.Row> payments, String symbol, int decimals) {
         Sheet.Row total = sheet.rows().getLast();
         BigDecimal sum = payments.stream()
                 .map(row -> amount(sheet, row, symbol))
-                .map(amount -> amount == null ? BigDecimal.ZERO : amount.mon())
+                .map(amount -> amount == null ? BigDecimal.ZERO : amount.units(decimals))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
         try {
             WrittenAmount written = amount(sheet, total, symbol);
-            if (written != null && written.mon().compareTo(sum) == 0) {
+            if (written != null && written.units(decimals).compareTo(sum) == 0) {
                 return Optional.empty();
             }
         } catch (SheetException e) {
             return Optional.of(Line.wrong(total.line(), String.valueOf(e.getMessage())));
         }
-        String coins =
-                sum.movePointLeft(Amount.COIN_DECIMALS).stripTrailingZeros().toPlainString();
+        String coins = sum.movePointLeft(decimals).stripTrailingZeros().toPlainString();
         return Optional.of(
                 Line.wrong(total.line(), "the total is not the sum of the payments, " + coins + " " + symbol));
     }

@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.request;
 import static dev.rensa.wallet.api.request.WalletInputs.NAME_PATTERN;
 import static dev.rensa.wallet.key.Wallet.MAX_LABEL_LENGTH;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.protocol.api.TextFormats;
 import dev.rensa.protocol.mnemonic.Mnemonic;
@@ -91,6 +92,7 @@ public final class RequestBodies {
      * @param memo at most 256 bytes of UTF-8
      * @param validUntil last height at which it may be mined, 0 for always; some blocks from now when left out
      * @param account index of the sending account; 0 when left out
+     * @param quantity decimal text, only in a line of an asset. The released schema demands {@code amount} or {@code coins}, so it does not show this field
      */
     @Schema(description = "A transfer to be made; exactly one of `amount` (mon) and `coins` (decimal text)")
     public record NewTransfer(
@@ -114,7 +116,10 @@ public final class RequestBodies {
             JsonNode validUntil,
 
             @Schema(implementation = Integer.class, minimum = "0", maximum = "999") @Nullable
-            JsonNode account) {
+            JsonNode account,
+
+            @Schema(hidden = true) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            JsonNode quantity) {
 
         public static NewTransfer of(@Nullable String recipient, @Nullable JsonNode amount, @Nullable JsonNode coins) {
             return of(recipient, amount, coins, null, null);
@@ -126,7 +131,12 @@ public final class RequestBodies {
                 @Nullable JsonNode coins,
                 @Nullable JsonNode fee,
                 @Nullable String memo) {
-            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null);
+            return new NewTransfer(recipient, amount, coins, fee, null, memo, null, null, null);
+        }
+
+        /** A row of a table as a line of an asset, whose decimal number is its quantity. */
+        NewTransfer ofAsset() {
+            return new NewTransfer(recipient, amount, null, fee, urgency, memo, validUntil, account, coins);
         }
     }
 
@@ -141,7 +151,26 @@ public final class RequestBodies {
             JsonNode account,
 
             @Schema(required = true, minItems = 1, maxItems = Payout.MAX_LINES) @Nullable
-            List<@Nullable NewTransfer> lines) {}
+            List<@Nullable NewTransfer> lines,
+
+            @Schema(
+                    description =
+                            "Symbol or id; coins when left out. A line may then have `quantity`, a decimal text, instead of `amount`",
+                    pattern = AssetBodies.ASSET)
+            @Nullable
+            String asset,
+
+            @Schema(
+                    description = "With `asset`; transfer when left out",
+                    enumeration = {"transfer", "issue"})
+            @Nullable
+            String kind,
+
+            @Schema(
+                    description = "Of an issue; by the asset's default validity when left out",
+                    pattern = AssetBodies.LAST_DAY)
+            @Nullable
+            String lastDay) {}
 
     /**
      * A higher fee for a transfer that is not mined yet.

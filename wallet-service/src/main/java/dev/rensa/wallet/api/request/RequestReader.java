@@ -34,6 +34,10 @@ public final class RequestReader {
      * @param lastHeight last height at which it may be mined, when the request does not tell
      */
     static Order order(RequestBodies.NewTransfer request, Network network, FeeAdvice advice, LongSupplier lastHeight) {
+        if (isGiven(request.quantity())) {
+            throw ProblemException.malformed(
+                    "`quantity` is for assets: give `amount` or `coins`, or name the `asset` of a payout");
+        }
         String memo = memo(request.memo());
         Amount fee = fee(request, network, advice, memo);
         Amount amount = amount(request.amount(), request.coins());
@@ -135,11 +139,11 @@ public final class RequestReader {
         return HexFormat.of().formatHex(Sha256.hash(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static String text(@Nullable JsonNode node) {
+    static String text(@Nullable JsonNode node) {
         return node == null || node.isNull() ? "-" : node.asText();
     }
 
-    private static String memo(@Nullable String memo) {
+    static String memo(@Nullable String memo) {
         String text = memo == null ? "" : memo;
         if (PlainText.isForbidden(text)) {
             throw ProblemException.malformed("the field `memo` " + PlainText.FORBIDDEN);
@@ -158,7 +162,7 @@ public final class RequestReader {
         }
     }
 
-    private static long integer(@Nullable JsonNode node, String field, long least) {
+    static long integer(@Nullable JsonNode node, String field, long least) {
         if (node == null) {
             throw ProblemException.malformed("the field `" + field + "` is missing");
         }

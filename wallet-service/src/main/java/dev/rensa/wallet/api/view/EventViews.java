@@ -3,6 +3,7 @@ package dev.rensa.wallet.api.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,8 @@ public final class EventViews {
      * @param sender absent for a reward
      * @param version steps of this payment so far
      * @param blockAtMillis the block's own time
+     * @param transactionId of assets, whose {@code id} differs from it
+     * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedStepView(
@@ -56,7 +59,9 @@ public final class EventViews {
             long atMillis,
             long height,
             String block,
-            long blockAtMillis)
+            long blockAtMillis,
+            @Nullable String transactionId,
+            @Nullable List<AssetViews.WalletOperationView> operations)
             implements WalletEvent {}
 
     /**
@@ -66,6 +71,8 @@ public final class EventViews {
      * @param type {@code transfer.} and the state that it came to
      * @param version steps of this transfer before it
      * @param cause a sentence of the audit log
+     * @param operations of assets, with the lots of the mined transaction from {@code mined} on
+     * @param leftOut the lines of a payout that the mined transaction does not pay
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StepView")
@@ -88,7 +95,9 @@ public final class EventViews {
             String state,
             long atMillis,
             String actor,
-            String cause)
+            String cause,
+            @Nullable List<AssetViews.WalletOperationView> operations,
+            @Nullable List<AssetViews.WalletOperationView> leftOut)
             implements WalletEvent {}
 
     /**

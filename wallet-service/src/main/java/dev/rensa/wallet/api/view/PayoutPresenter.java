@@ -1,14 +1,19 @@
 package dev.rensa.wallet.api.view;
 
 import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.PayoutAsset;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.TransferState;
 import jakarta.inject.Singleton;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows payouts with the present states of their lines. */
 @Singleton
@@ -25,6 +30,7 @@ public final class PayoutPresenter {
     public Views.PayoutView view(Payout payout) {
         Map<String, Integer> states = store.states(payout.id()).entrySet().stream()
                 .collect(Collectors.toMap(state -> state.getKey().code(), Map.Entry::getValue));
+        PayoutAsset asset = payout.asset();
         return new Views.PayoutView(
                 payout.id().value(),
                 payout.wallet().value(),
@@ -34,18 +40,50 @@ public final class PayoutPresenter {
                 payout.lines(),
                 payout.total(),
                 states,
-                payout.formerChain());
+                payout.formerChain(),
+                asset == null ? null : asset.definition().id().toHex(),
+                asset == null ? null : asset.definition().symbol(),
+                asset == null ? null : asset.kind().code(),
+                asset == null ? null : asset.total(),
+                asset == null ? null : asset.definition().toQuantity(asset.total()));
     }
 
     /** A payout with some of its lines. */
     public Views.PayoutPage page(Payout payout, int from, int limit) {
-        List<Transfer> lines = store.lines(payout.id(), from, limit);
+        List<Views.TransferView> lines = store.lines(payout.id(), from, limit).stream()
+                .flatMap(transfer -> lines(transfer, from))
+                .limit(limit)
+                .toList();
         int next = from + lines.size();
-        return new Views.PayoutPage(
-                view(payout),
-                from,
-                lines.stream().map(line -> presenter.transfer(line, null)).toList(),
-                next < payout.lines() ? next : null);
+        return new Views.PayoutPage(view(payout), from, lines, next < payout.lines() ? next : null);
+    }
+
+    /** The lines of an asset share their transfer. Each is shown as that transfer with one operation. */
+    private Stream<Views.TransferView> lines(Transfer transfer, int from) {
+        OperationPresenter.Shown all = presenter.operations(transfer);
+        if (all == null) {
+            return Stream.of(presenter.transfer(transfer, null));
+        }
+        List<AssetViews.WalletOperationView> leftOut = Objects.requireNonNullElse(all.leftOut(), List.of());
+        return Stream.concat(all.operations().stream(), leftOut.stream())
+                .filter(line -> number(line) >= from)
+                .sorted(Comparator.comparingInt(PayoutPresenter::number))
+                .map(line -> presenter.view(transfer, outcome(transfer, line, leftOut.contains(line)), null));
+    }
+
+    private static Presenter.Outcome outcome(
+            Transfer transfer, AssetViews.WalletOperationView line, boolean isLeftOut) {
+        boolean hasReason = line.reasonCode() != null;
+        return new Presenter.Outcome(
+                isLeftOut && transfer.minedIn() != null ? TransferState.FAILED : transfer.state(),
+                hasReason ? line.reasonCode() : transfer.reasonCode(),
+                hasReason ? line.reason() : transfer.reason(),
+                line.memo(),
+                new OperationPresenter.Shown(List.of(line), null));
+    }
+
+    private static int number(AssetViews.WalletOperationView line) {
+        return Objects.requireNonNull(line.line(), "a line of a payout has a number");
     }
 
     /** The same payout as it is now. */

@@ -6,6 +6,8 @@ import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Network;
@@ -146,7 +148,9 @@ public final class Presenter {
                 payment.block().toHex(),
                 isReward ? null : payment.position(),
                 payment.state() == ReceivedState.ORPHANED ? null : confirmations(payment.network(), payment.height()),
-                payment.blockAtMillis());
+                payment.blockAtMillis(),
+                transactionId(payment),
+                operations(payment));
     }
 
     public EventViews.WalletEvent step(Notice notice) {
@@ -178,11 +182,18 @@ public final class Presenter {
                 notice.atMillis(),
                 payment.height(),
                 payment.block().toHex(),
-                payment.blockAtMillis());
+                payment.blockAtMillis(),
+                transactionId(payment),
+                operations(payment));
     }
 
     private EventViews.TransferStepView step(TransferNotice notice) {
         TransferEvent event = notice.event();
+        AssetOrder assets = notice.order().assets();
+        OperationPresenter.Shown shown = assets == null
+                ? null
+                : new OperationPresenter(prefix(), notice.sender(), notice.sender())
+                        .show(assets, assets.plan(), notice.obstacles());
         return new EventViews.TransferStepView(
                 notice.sequence(),
                 notice.type().code(),
@@ -202,7 +213,9 @@ public final class Presenter {
                 event.state().code(),
                 event.atMillis(),
                 event.actor(),
-                event.cause());
+                event.cause(),
+                shown == null ? null : shown.operations(),
+                shown == null ? null : shown.leftOut());
     }
 
     public Views.NodeHealthView node(NodeHealth health) {
@@ -231,6 +244,52 @@ public final class Presenter {
     }
 
     private Views.TransferView view(Transfer transfer, TransferState state, @Nullable List<Views.EventView> history) {
+        return view(
+                transfer,
+                new Outcome(
+                        state,
+                        transfer.reasonCode(),
+                        transfer.reason(),
+                        transfer.order().memo(),
+                        operations(transfer)),
+                history);
+    }
+
+    /** What differs between a transfer of assets and one line of it. */
+    record Outcome(
+            TransferState state,
+            @Nullable String reasonCode,
+            @Nullable String reason,
+            String memo,
+            OperationPresenter.@Nullable Shown shown) {}
+
+    OperationPresenter.@Nullable Shown operations(Transfer transfer) {
+        AssetOrder assets = transfer.order().assets();
+        return assets == null
+                ? null
+                : new OperationPresenter(prefix(), transfer.sender(), transfer.sender())
+                        .show(
+                                assets,
+                                transfer.paidOperations(),
+                                transfer.signing().obstacles());
+    }
+
+    private @Nullable List<AssetViews.WalletOperationView> operations(ReceivedPayment payment) {
+        ReceivedAssets assets = payment.assets();
+        PublicKey sender = payment.sender();
+        return assets == null || sender == null
+                ? null
+                : new OperationPresenter(prefix(), sender, payment.recipient())
+                        .show(assets.operations(), assets::definition);
+    }
+
+    private static @Nullable String transactionId(ReceivedPayment payment) {
+        ReceivedAssets assets = payment.assets();
+        return assets == null ? null : assets.transaction().toHex();
+    }
+
+    Views.TransferView view(Transfer transfer, Outcome outcome, @Nullable List<Views.EventView> history) {
+        OperationPresenter.Shown shown = outcome.shown();
         return new Views.TransferView(
                 transfer.id().value(),
                 transfer.wallet().value(),
@@ -245,10 +304,10 @@ public final class Presenter {
                         ? null
                         : transfer.transaction().fee().mon(),
                 transfer.isBeingCancelled(),
-                transfer.order().memo(),
+                outcome.memo(),
                 transfer.order().validUntil(),
                 transfer.request().kind(),
-                state.code(),
+                outcome.state().code(),
                 transfer.isOfFormerChain(),
                 transfer.request().idempotencyKey(),
                 transfer.nonce(),
@@ -258,11 +317,14 @@ public final class Presenter {
                 transfer.height(),
                 transfer.block() == null ? null : transfer.block().toHex(),
                 transfer.isOfFormerChain() ? null : confirmations(transfer.network(), transfer.height()),
-                transfer.reasonCode(),
-                transfer.reason(),
+                outcome.reasonCode(),
+                outcome.reason(),
                 transfer.request().createdAtMillis(),
                 transfer.status().updatedAtMillis(),
-                history);
+                history,
+                shown == null ? null : transfer.order().requireAssets().validUntilMillis(),
+                shown == null ? null : shown.operations(),
+                shown == null ? null : shown.leftOut());
     }
 
     private @Nullable Long confirmations(BlockHash network, @Nullable Long height) {

@@ -23,6 +23,8 @@ public final class ReceivedViews {
      * @param position of the transaction in its block; absent for a reward
      * @param confirmations blocks from its block to the tip, inclusive; absent if the payment was undone
      * @param atMillis the block's own time
+     * @param transactionId of assets, whose {@code id} differs from it
+     * @param operations of assets: those that pay the account, reclaim from it, or name it as the shop
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ReceivedView(
@@ -30,7 +32,7 @@ public final class ReceivedViews {
             String id,
 
             @Schema(
-                    enumeration = {"payment", "reward"},
+                    enumeration = {"payment", "reward", "assets"},
                     examples = "payment")
             String kind,
 
@@ -55,7 +57,9 @@ public final class ReceivedViews {
 
             @Schema(examples = "6") @Nullable Long confirmations,
 
-            @Schema(examples = "1767225600000") long atMillis) {}
+            @Schema(examples = "1767225600000") long atMillis,
+            @Nullable String transactionId,
+            @Nullable List<AssetViews.WalletOperationView> operations) {}
 
     /**
      * The search through older blocks.

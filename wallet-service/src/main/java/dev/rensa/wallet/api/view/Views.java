@@ -80,7 +80,7 @@ public final class Views {
     /**
      * A transfer.
      *
-     * @param kind {@code payment}, or {@code mend} for one that the wallet made to fill a missing nonce
+     * @param kind {@code payment}, {@code assets}, or {@code mend} for one that the wallet made to fill a missing nonce
      * @param state {@code requested}, {@code reserved}, {@code signed}, {@code submitted}, {@code mined},
      *     {@code final}, {@code failed}, {@code replaced} or {@code expired}
      * @param formerChain whether it ended on a chain that is gone because the network was reset: the current one holds
@@ -91,6 +91,9 @@ public final class Views {
      * @param confirmations blocks from the one that holds it to the tip, itself included; when mined or final
      * @param reasonCode why it ended or waits
      * @param history the audit log, when one transfer was asked for
+     * @param validUntilMillis of assets: the latest ledger time at which it may be mined; 0 for always
+     * @param operations of assets. Such a transfer has the amount 0, and its sender as the recipient
+     * @param leftOut the lines of a payout that its transaction does not pay
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record TransferView(
@@ -120,7 +123,10 @@ public final class Views {
             @Nullable String reason,
             long createdAtMillis,
             long updatedAtMillis,
-            @Nullable List<EventView> history) {}
+            @Nullable List<EventView> history,
+            @Nullable Long validUntilMillis,
+            @Nullable List<AssetViews.WalletOperationView> operations,
+            @Nullable List<AssetViews.WalletOperationView> leftOut) {}
 
     /**
      * A payout.
@@ -130,7 +136,11 @@ public final class Views {
      * @param states how many of its transfers are in which state
      * @param formerChain whether the network was reset since: the current chain does not hold what {@code states} calls
      *     final
+     * @param asset id of the asset that it pays; absent for coins
+     * @param kind of an asset: {@code transfer} or {@code issue}
+     * @param amount of an asset: the sum of all lines. {@code total} then has only the fees
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record PayoutView(
             String id,
             String walletId,
@@ -140,7 +150,12 @@ public final class Views {
             int lines,
             long total,
             Map<String, Integer> states,
-            boolean formerChain) {}
+            boolean formerChain,
+            @Nullable String asset,
+            @Nullable String symbol,
+            @Nullable String kind,
+            @Nullable Long amount,
+            @Nullable String quantity) {}
 
     /**
      * A page of payouts, newest first.
@@ -185,6 +200,8 @@ public final class Views {
      * @param access {@code loopback} as long as there is no API key and this machine alone is served, else {@code keys}
      * @param caller the client, as approvals and the audit log name it
      * @param reconciliation how far the wallet and the chain agree
+     * @param rules the version of the network's rules; assets exist from 2 on
+     * @param ledgerTimeMillis the ledger time at the last check of the nodes
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StatusView")
@@ -199,7 +216,9 @@ public final class Views {
             String access,
             String caller,
             long timeMillis,
-            @Nullable ReconciliationView reconciliation) {}
+            @Nullable ReconciliationView reconciliation,
+            @Nullable Integer rules,
+            @Nullable Long ledgerTimeMillis) {}
 
     /**
      * How far the wallet and the chain agree.

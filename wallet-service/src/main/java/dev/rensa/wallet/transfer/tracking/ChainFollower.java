@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.tracking;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -20,7 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the canonical chain through reorganisations. Transfers in a connected block are mined. Transfers in an
@@ -55,11 +58,15 @@ final class ChainFollower {
     private final ChainResetDetector resetDetector = new ChainResetDetector();
     private long missingBlocks;
 
+    /** The status of the best node in the last round. */
+    private @Nullable StatusView seen;
+
     ChainFollower(
             Network network,
             TransferStore store,
             ReconciliationStore reconciliation,
             ReceivedStore received,
+            Assets assets,
             TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {
@@ -70,7 +77,8 @@ final class ChainFollower {
 
         this.confirmations = confirmations;
         this.monitor = monitor;
-        IncomeReader incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
+        IncomeReader incomes =
+                new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::report);
         this.recorded = new FollowedChain(network.hash(), store, reconciliation, writer, incomes, confirmations);
         this.followed = recorded.blocks();
         this.forks = new ForkFinder(network.hash(), reconciliation);
@@ -107,6 +115,20 @@ final class ChainFollower {
         return known != null && known.toHex().equals(hash);
     }
 
+    /** The height of a followed block that is dated after a time, if the last round saw one. */
+    OptionalLong heightAfter(long timeMillis) {
+        StatusView status = seen;
+        return status != null && status.tipTimestampMillis() > timeMillis && hasFollowed(status.height(), status.tip())
+                ? OptionalLong.of(status.height())
+                : OptionalLong.empty();
+    }
+
+    /** The ledger time in the last round; the end of time if it is unknown. */
+    long ledgerMillis() {
+        StatusView.LedgerView ledger = seen == null ? null : seen.ledger();
+        return ledger == null ? Long.MAX_VALUE : ledger.timeMillis();
+    }
+
     /** Whether the followed chain has another block at its height, or ends below it. */
     boolean contradicts(Block block) {
         BlockHash known = followed.get(block.height());
@@ -126,6 +148,7 @@ final class ChainFollower {
             return false;
         }
         recorded.resume();
+        seen = status;
         try {
             return follow(chain, status, allNodesAnswer);
         } finally {

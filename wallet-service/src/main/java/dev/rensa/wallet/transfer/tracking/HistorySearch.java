@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.block.Block;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.UnknownHistoryException;
@@ -43,6 +44,7 @@ final class HistorySearch {
             Network network,
             TransferStore store,
             ReceivedStore received,
+            Assets assets,
             TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {
@@ -52,7 +54,8 @@ final class HistorySearch {
         this.writer = writer;
         this.confirmations = confirmations;
         this.monitor = monitor;
-        this.incomes = new IncomeReader(network.hash(), network::subsidyAt, received, monitor::report);
+        this.incomes =
+                new IncomeReader(network.hash(), network::subsidyAt, assets::definition, received, monitor::report);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -142,8 +143,7 @@ final class NonceGapFiller {
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));
-        Order selfPayment =
-                Order.selfPayment(transfer.sender(), fee, transfer.order().validUntil());
+        Order selfPayment = transfer.order().cancelling(transfer.sender(), fee);
         try {
             return Optional.of(state.sequencer()
                     .signReplacement(
@@ -175,7 +175,7 @@ final class NonceGapFiller {
         for (long gap : gaps) {
             long maxFee = maxFee(fees, view, queue.reservedMon(view.nextNonce()));
             Amount fee = Amount.ofMon(Math.max(fees.minimumFee(), Math.min(requiredFee(fees), maxFee)));
-            LOG.warnf("filling nonce gap %s of %s with a self-payment", gap, sender);
+            LOG.warnf("filling nonce gap %s of %s", gap, sender);
             fillers.add(new Transition(
                     filler(state.journal(), later.orElseThrow(), gap, fee),
                     Transition.WALLET,
@@ -188,7 +188,10 @@ final class NonceGapFiller {
     /** One mon from the sender to itself with a nonce that later transfers wait for. */
     private static Transfer filler(TransferJournal journal, Transfer later, long nonce, Amount fee) {
         Account from = new Account(later.wallet(), later.payer().account(), later.sender(), journal.now(), null);
-        Order order = Order.selfPayment(later.sender(), fee, 0);
+        // A holder of assets may have no mon to send.
+        Order order = later.order().assets() == null
+                ? Order.selfPayment(later.sender(), fee, 0)
+                : Order.ofAssets(later.sender(), AssetOrder.of(Map.of(), List.of(), 0), fee, "");
         Transfer transfer = Transfer.requested(
                 journal.nextId(),
                 new TransferRequest(journal.network(), from, order, null, "", Transition.WALLET),
@@ -200,7 +203,7 @@ final class NonceGapFiller {
     }
 
     /** The estimated fee of a transfer without a memo that should be mined soon. */
-    private static long requiredFee(FeesView fees) {
+    static long requiredFee(FeesView fees) {
         return fees.estimates().stream()
                 .filter(estimate -> estimate.urgency().equals(URGENCY))
                 .mapToLong(FeesView.FeeEstimateView::transferFee)

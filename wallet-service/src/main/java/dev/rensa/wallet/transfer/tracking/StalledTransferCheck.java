@@ -4,8 +4,10 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Node;
@@ -21,11 +23,13 @@ import dev.rensa.wallet.transfer.writer.Recognition;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.transfer.writer.WriterState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -50,7 +54,11 @@ final class StalledTransferCheck {
 
     private final NonceGapFiller gapFiller = new NonceGapFiller();
 
-    StalledTransferCheck(TransferWriter writer, Outbox outbox, int confirmations, ProgressMonitor monitor) {
+    private final AssetReview review;
+
+    StalledTransferCheck(
+            TransferWriter writer, Assets assets, Outbox outbox, int confirmations, ProgressMonitor monitor) {
+        this.review = new AssetReview(writer, assets, monitor);
         this.writer = writer;
         this.outbox = outbox;
         this.confirmations = confirmations;
@@ -70,13 +78,13 @@ final class StalledTransferCheck {
         gapFiller.retain(senders, open);
     }
 
-    /** Checks only the accounts with a nonce mismatch, whose transfers should not wait for the next check of all. */
-    void checkMismatched(Network network, CanonicalChain chain, ChainFollower follower) {
+    /** Checks only the accounts whose transfers should not wait for the next check of all. */
+    void checkTroubled(Network network, CanonicalChain chain, ChainFollower follower) {
         checkEach(
                 network,
                 chain,
                 follower,
-                writer.call(network.hash(), state -> state.open().mismatchedSenders()));
+                writer.call(network.hash(), state -> state.open().troubledSenders()));
     }
 
     private void checkEach(Network network, CanonicalChain chain, ChainFollower follower, List<PublicKey> senders) {
@@ -109,6 +117,9 @@ final class StalledTransferCheck {
             unblock(network, chain, sender, view);
         }
         displaced.forEach(transfer -> conclude(network, chain, transfer));
+        if (view.height() >= follower.height()) {
+            outbox.add(review.review(network.hash(), sender, view, chain::fees));
+        }
     }
 
     private boolean isChecked(Network network, PublicKey sender) {
@@ -147,13 +158,22 @@ final class StalledTransferCheck {
         if (place.isPresent()) {
             Node.BlockPosition found = place.get().position();
             BlockApplier.mined(state.journal(), transfer, place.get().transaction(), found.height(), found.hash());
+        } else if (transfer.isBeingCancelled()
+                && !transfer.signing().obstacles().isEmpty()) {
+            state.journal()
+                    .endRefused(
+                            transfer,
+                            transfer.order()
+                                    .requireAssets()
+                                    .describe(transfer.signing().obstacles().getFirst()));
         } else if (transfer.isBeingCancelled()) {
             state.journal()
                     .end(
                             transfer,
                             TransferState.REPLACED,
                             TransferReplacements.CANCELLED,
-                            "its nonce " + transfer.nonce() + " was used by a payment of 1 mon to its own account");
+                            "its nonce " + transfer.nonce() + " was used by "
+                                    + TransferReplacements.cancellation(transfer));
         } else {
             state.journal()
                     .end(
@@ -183,8 +203,8 @@ final class StalledTransferCheck {
         deliver.addAll(state.sequencer().advance(queue.waiting()));
         // Chain state is used only after the wallet has processed the block that it refers to.
         if (queue.isReconciled() && follower.hasFollowed(view.height(), view.block())) {
-            queue.underWay().forEach(transfer -> endIfUnminable(state, transfer, view, displaced));
-            held.forEach(transfer -> endUnpaid(state, transfer, view));
+            queue.underWay().forEach(transfer -> endIfUnminable(state, transfer, view, follower, displaced));
+            held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
             state.journal().commit();
         }
         for (Transfer transfer : queue.underWay()) {
@@ -211,26 +231,26 @@ final class StalledTransferCheck {
         return transaction != null
                 && !transfer.signing().former().isEmpty()
                 && transfer.signing().former().stream()
-                        .allMatch(
-                                former -> former.fee().mon() < transaction.fee().mon());
+                        .allMatch(former -> former instanceof AssetTransaction
+                                || former.fee().mon() < transaction.fee().mon());
     }
 
     /** Not mined, and the chain is so far past it that no usual reorganisation brings it back. */
-    private void endIfUnminable(WriterState state, Transfer transfer, AccountView view, List<Transfer> displaced) {
+    private void endIfUnminable(
+            WriterState state, Transfer transfer, AccountView view, ChainFollower follower, List<Transfer> displaced) {
         Long nonce = transfer.nonce();
-        long validUntil = transfer.validUntil();
         if (nonce == null) {
             return;
         }
         if (nonce >= view.nextNonce()) {
             displacedAt.remove(transfer.id());
-            if (isExpired(state, transfer, view)) {
+            if (isExpired(state, transfer, view, follower)) {
                 state.journal()
                         .end(
                                 transfer,
                                 TransferState.EXPIRED,
                                 "expired",
-                                "it was valid up to height " + validUntil + "; the chain is at height "
+                                "it was valid up to " + deadline(transfer) + "; the chain is at height "
                                         + view.height());
             }
             return;
@@ -242,20 +262,33 @@ final class StalledTransferCheck {
     }
 
     /** Held, and the chain passed the last height at which anybody could have paid it. */
-    private void endUnpaid(WriterState state, Transfer held, AccountView view) {
-        long validUntil = held.order().validUntil();
-        if (isExpired(state, held, view)) {
+    private void endUnpaid(WriterState state, Transfer held, AccountView view, ChainFollower follower) {
+        if (isExpired(state, held, view, follower)) {
             state.journal()
                     .end(
                             held,
                             TransferState.EXPIRED,
                             "expired",
-                            "it was restored from a backup, was valid up to height " + validUntil
+                            "it was restored from a backup, was valid up to " + deadline(held)
                                     + ", and no block up to height " + view.height() + " pays it");
         }
     }
 
-    private boolean isExpired(WriterState state, Transfer transfer, AccountView view) {
+    private static String deadline(Transfer transfer) {
+        return transfer.order().assets() == null
+                ? "height " + transfer.validUntil()
+                : Instant.ofEpochMilli(transfer.validUntilMillis()).toString();
+    }
+
+    private boolean isExpired(WriterState state, Transfer transfer, AccountView view, ChainFollower follower) {
+        if (transfer.validUntilMillis() != 0) {
+            // Assets exist only where each block is final and dated after its parent.
+            OptionalLong later = follower.heightAfter(transfer.validUntilMillis());
+            return later.isPresent()
+                    && view.height() >= later.getAsLong()
+                    && state.recognition().covers(later.getAsLong())
+                    && isUnpaid(state, transfer);
+        }
         long validUntil = transfer.validUntil();
         return validUntil != 0
                 && view.height() - confirmations >= validUntil

@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.NodeState;
@@ -147,6 +148,7 @@ public final class Tracker {
         }
         long missing = current.missingBlocks();
         reconciliation = writer.call(network.hash(), state -> {
+            state.open().setLedgerTime(current.ledgerMillis());
             state.recognition().refresh();
             return new Reconciliation(
                     state.open().heldCount(), missing, state.recognition().lastDivergence());
@@ -165,7 +167,7 @@ public final class Tracker {
             checkedAtMillis = now;
             stalled.checkAll(network, chain, current);
         } else {
-            stalled.checkMismatched(network, chain, current);
+            stalled.checkTroubled(network, chain, current);
         }
     }
 
@@ -182,15 +184,16 @@ public final class Tracker {
     private Session sessionOf(Network network) {
         if (session == null || !session.follower().network().equals(network.hash())) {
             int confirmations = network.confirmations(settings.confirmations());
-            ChainFollower follower =
-                    new ChainFollower(network, store, reconciliationStore, received, writer, confirmations, monitor);
+            Assets assets = new Assets(nodes);
+            ChainFollower follower = new ChainFollower(
+                    network, store, reconciliationStore, received, assets, writer, confirmations, monitor);
             // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             session = new Session(
                     follower,
-                    new StalledTransferCheck(writer, outbox, confirmations, monitor),
-                    new HistorySearch(network, store, received, writer, confirmations, monitor));
+                    new StalledTransferCheck(writer, assets, outbox, confirmations, monitor),
+                    new HistorySearch(network, store, received, assets, writer, confirmations, monitor));
         }
         return session;
     }

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
+import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
@@ -12,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,13 @@ public final class AccountQueue {
     private long summedFrom = -1;
 
     private MonSum sum = new MonSum();
+
+    private final LotReservations lots = new LotReservations();
+    private final LongSupplier ledgerMillis;
+
+    AccountQueue(LongSupplier ledgerMillis) {
+        this.ledgerMillis = ledgerMillis;
+    }
 
     /** Whether a node has reported the account. No nonce is assigned before that. */
     boolean isKnown() {
@@ -109,10 +118,12 @@ public final class AccountQueue {
      * Whether a transfer cannot have passed its nonce on, even in commits that the database has lost. It can if it has
      * expired, or if no node has confirmed its transaction.
      */
-    private static boolean keepsNonce(Transfer holder, AccountView view) {
+    private boolean keepsNonce(Transfer holder, AccountView view) {
         long validUntil = holder.validUntil();
+        long validUntilMillis = holder.validUntilMillis();
         return (holder.state() == TransferState.SUBMITTED || holder.state() == TransferState.MINED)
-                && (validUntil == 0 || view.height() < validUntil);
+                && (validUntil == 0 || view.height() < validUntil)
+                && (validUntilMillis == 0 || ledgerMillis.getAsLong() < validUntilMillis);
     }
 
     /**
@@ -189,6 +200,16 @@ public final class AccountQueue {
         return reservation.mon();
     }
 
+    /** The lots reserved by transfers that are unpaid at {@code chainNextNonce}. The caller must not change the result. */
+    public OpenOperations reservedLots(long chainNextNonce) {
+        return lots.from(chainNextNonce);
+    }
+
+    /** Whether it should not wait for the next check of all accounts. */
+    boolean needsAttention() {
+        return mismatch != null || lots.needsAttention();
+    }
+
     private MonSum reservation(long chainNextNonce) {
         if (summedFrom != chainNextNonce) {
             summedFrom = chainNextNonce;
@@ -213,6 +234,7 @@ public final class AccountQueue {
 
     /** Indexes a transfer by its state. */
     void add(Transfer transfer) {
+        lots.add(transfer);
         Long nonce = transfer.nonce();
         if (transfer.state() == TransferState.REQUESTED) {
             waiting.put(transfer.id(), transfer);
@@ -274,6 +296,7 @@ public final class AccountQueue {
     }
 
     void remove(Transfer transfer) {
+        lots.remove(transfer);
         Long nonce = transfer.nonce();
         if (transfer.state() == TransferState.REQUESTED) {
             if (waiting.remove(transfer.id()) != null) {

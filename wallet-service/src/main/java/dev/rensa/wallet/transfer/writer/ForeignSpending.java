@@ -1,7 +1,10 @@
 package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.transfer.Transfer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,8 +15,16 @@ final class ForeignSpending {
 
     private final Map<PublicKey, MonSum> asked = new HashMap<>();
 
-    void add(PublicKey sender, long mon) {
+    private final List<Transfer> transfers = new ArrayList<>();
+
+    void add(PublicKey sender, long mon, List<Transfer> requested) {
         asked.computeIfAbsent(sender, key -> new MonSum()).add(mon);
+        transfers.addAll(requested);
+    }
+
+    /** The uncommitted transfers of an account. */
+    List<Transfer> of(PublicKey sender) {
+        return transfers.stream().filter(each -> each.sender().equals(sender)).toList();
     }
 
     /** Mon reserved by committed and uncommitted transfers, capped at 2⁶³ − 1. */
@@ -30,5 +41,6 @@ final class ForeignSpending {
     /** Called after the spending is committed. */
     void clear() {
         asked.clear();
+        transfers.clear();
     }
 }

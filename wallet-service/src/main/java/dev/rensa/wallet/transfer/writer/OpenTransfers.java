@@ -21,6 +21,13 @@ public final class OpenTransfers {
     private final Map<TransferId, Transfer> byId = new LinkedHashMap<>();
     private final Map<TransactionId, TransferId> byTransaction = new HashMap<>();
 
+    /** Every deadline counts as passed until a node has reported the time. */
+    private long ledgerMillis = Long.MAX_VALUE;
+
+    public void setLedgerTime(long millis) {
+        ledgerMillis = millis;
+    }
+
     /** Adds a transfer if it is open. */
     public void add(Transfer transfer) {
         if (!transfer.state().isOpen()) {
@@ -39,7 +46,7 @@ public final class OpenTransfers {
 
     /** A sender's queue, created when there is none. */
     public AccountQueue queue(PublicKey sender) {
-        return queues.computeIfAbsent(sender, key -> new AccountQueue());
+        return queues.computeIfAbsent(sender, key -> new AccountQueue(() -> ledgerMillis));
     }
 
     /** The senders of all queues. */
@@ -56,10 +63,10 @@ public final class OpenTransfers {
                 .toList();
     }
 
-    /** Senders with a nonce mismatch. */
-    public List<PublicKey> mismatchedSenders() {
+    /** Senders with a nonce mismatch, or with an asset transaction that was refused or replaced. */
+    public List<PublicKey> troubledSenders() {
         return queues.entrySet().stream()
-                .filter(queue -> queue.getValue().mismatch().isPresent())
+                .filter(queue -> queue.getValue().needsAttention())
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -5,6 +5,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Payout;
+import dev.rensa.wallet.transfer.PayoutAsset;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.RequestTakenException;
@@ -89,9 +90,10 @@ public final class Payouts {
                 request.idempotencyKey(),
                 request.requestHash(),
                 state.journal().now(),
-                requested.size(),
+                request.lines(),
                 Funds.cost(request.orders()),
-                false);
+                false,
+                PayoutAsset.of(request.orders()));
         state.journal().commitPayout(store, payout, transitions(requested, payout, request.actor()));
         followUps.later(request.network(), requested);
         return new Accepted(payout, false);
@@ -99,9 +101,13 @@ public final class Payouts {
 
     private static List<Transition> transitions(List<Transfer> requested, Payout payout, String actor) {
         List<Transition> transitions = new ArrayList<>(requested.size());
-        for (int line = 0; line < requested.size(); line++) {
-            transitions.add(new Transition(
-                    requested.get(line), actor, "accepted as line " + line + " of payout " + payout.id(), null));
+        int line = 0;
+        for (Transfer transfer : requested) {
+            int count = transfer.order().lines();
+            String lines = count == 1 ? "line " + line : "lines " + line + " to " + (line + count - 1);
+            transitions.add(
+                    new Transition(transfer, actor, "accepted as " + lines + " of payout " + payout.id(), null));
+            line += count;
         }
         return transitions;
     }

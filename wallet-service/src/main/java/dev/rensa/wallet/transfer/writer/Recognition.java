@@ -3,9 +3,11 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.Transfer;
@@ -114,20 +116,22 @@ public final class Recognition {
     }
 
     private void search(PublicKey sender, List<Transfer> transfers, Matches matches) {
-        Set<PublicKey> recipients =
-                transfers.stream().map(each -> each.order().recipient()).collect(Collectors.toSet());
+        Set<PublicKey> parties = transfers.stream()
+                .flatMap(each -> Counterparties.of(each.order()).stream())
+                .collect(Collectors.toSet());
         // Transfers got their nonces in order, so the first of several equal payments is usually the right one.
-        Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, recipients).stream()
+        Map<PublicKey, List<Transaction>> unknown = store.unknown(network, sender, parties).stream()
                 .sorted(Comparator.comparingLong(Transaction::nonce))
-                .collect(Collectors.groupingBy(Transaction::recipient, Collectors.toCollection(ArrayList::new)));
+                .collect(Collectors.groupingBy(Counterparties::first, Collectors.toCollection(ArrayList::new)));
         for (Transfer transfer : transfers) {
-            List<Transaction> candidates = unknown.getOrDefault(transfer.order().recipient(), List.of());
             try {
-                candidates.stream()
+                Counterparties.of(transfer.order()).stream()
+                        .flatMap(party -> unknown.getOrDefault(party, List.of()).stream())
                         .filter(each -> pays(each, transfer))
                         .findFirst()
                         .ifPresent(paid -> {
-                            candidates.remove(paid);
+                            Objects.requireNonNull(unknown.get(Counterparties.first(paid)))
+                                    .remove(paid);
                             matches.found().put(transfer.id(), paid);
                         });
             } catch (VaultLockedException | VaultException e) {
@@ -146,7 +150,8 @@ public final class Recognition {
         Long nonce = transfer.nonce();
         return transfer.request().mark() == null
                 && (nonce == null
-                        ? transaction.validUntil() == transfer.order().validUntil()
+                        ? transaction instanceof CoinTransaction coin
+                                && coin.validUntil() == transfer.order().validUntil()
                         : transaction.nonce() == nonce);
     }
 

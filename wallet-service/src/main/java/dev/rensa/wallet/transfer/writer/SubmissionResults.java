@@ -44,7 +44,10 @@ public final class SubmissionResults {
         if (current == null || !isPresent(current, refusal.transfer())) {
             return;
         }
-        if (refusal.permanent() && current.signing().former().isEmpty()) {
+        // Another node may know version 2, so only its nonce or its deadline ends a transfer of assets.
+        if (refusal.permanent()
+                && current.signing().former().isEmpty()
+                && current.order().assets() == null) {
             journal.end(current, TransferState.FAILED, refusal.code(), refusal.detail());
         } else if (!Objects.equals(current.reasonCode(), refusal.code())) {
             // Recorded once per reason, not per attempt, so that the audit log does not grow while a node is full.

@@ -2,6 +2,8 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.transfer.Marks;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
@@ -11,6 +13,8 @@ import dev.rensa.wallet.transfer.TransferRequest;
 import dev.rensa.wallet.transfer.TransferStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an account can take further requests, and adds them to the open transfers. Owned by the writer
@@ -37,9 +41,8 @@ final class TransferAdmission {
      * @throws TransferRefusedException if the account cannot pay it, or too many are open
      */
     Transfer request(TransferRequest request, AccountView view) {
-        Transfer transfer = Transfer.requested(journal.nextId(), request, Transfer.PAYMENT, journal.now());
-        admit(List.of(transfer), view);
-        return transfer;
+        Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
+        return admit(List.of(transfer), view, request.snapshot()).getFirst();
     }
 
     /**
@@ -49,20 +52,25 @@ final class TransferAdmission {
      */
     List<Transfer> request(PayoutRequest payout, AccountView view) {
         List<Transfer> lines = new ArrayList<>(payout.orders().size());
+        int line = 0;
         for (Order order : payout.orders()) {
             lines.add(Transfer.requested(
                     journal.nextId(),
                     new TransferRequest(
                             payout.network(), payout.from(), order, null, payout.requestHash(), payout.actor()),
-                    Marks.ofLine(payout.from().wallet(), payout.idempotencyKey(), lines.size()),
-                    Transfer.PAYMENT,
+                    Marks.ofLine(payout.from().wallet(), payout.idempotencyKey(), line),
+                    kindOf(order),
                     journal.now()));
+            line += order.lines();
         }
-        admit(lines, view);
-        return lines;
+        return admit(lines, view, payout.snapshot());
     }
 
-    private void admit(List<Transfer> requested, AccountView view) {
+    private static String kindOf(Order order) {
+        return order.assets() == null ? Transfer.PAYMENT : Transfer.ASSETS;
+    }
+
+    private List<Transfer> admit(List<Transfer> requested, AccountView view, @Nullable AssetSnapshot snapshot) {
         PublicKey sender = requested.getFirst().sender();
         boolean here = leases.holds(sender);
         AccountQueue queue = journal.open().queue(sender);
@@ -76,15 +84,30 @@ final class TransferAdmission {
                 ? queue.reservedMon(view.nextNonce())
                 : journal.foreignSpending()
                         .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
+        BooleanSupplier isBehind = () -> here ? !queue.isReconciled() : recognition.isBehind(sender, view);
         if (cost > view.balance() - reservedMon) {
-            boolean isBehind = here ? !queue.isReconciled() : recognition.isBehind(sender, view);
-            requirePaidOrPayable(requested, view, reservedMon, isBehind);
+            requirePaidOrPayable(requested, view, reservedMon, isBehind.getAsBoolean());
         }
+        List<Transfer> admitted = snapshot == null
+                ? requested
+                : new AssetAdmission(recognition).plan(requested, snapshot, reservedLots(queue, snapshot), isBehind);
+
         if (here) {
-            requested.forEach(journal.open()::add);
+            admitted.forEach(journal.open()::add);
         } else {
-            journal.foreignSpending().add(sender, cost);
+            journal.foreignSpending().add(sender, cost, admitted);
         }
+        return admitted;
+    }
+
+    private OpenOperations reservedLots(AccountQueue queue, AssetSnapshot snapshot) {
+        if (leases.holds(snapshot.sender())) {
+            return queue.reservedLots(snapshot.nextNonce());
+        }
+        LotReservations reserved = new LotReservations();
+        store.open(journal.network(), snapshot.sender()).forEach(reserved::add);
+        journal.foreignSpending().of(snapshot.sender()).forEach(reserved::add);
+        return reserved.from(snapshot.nextNonce());
     }
 
     /** The money may be missing because a forgotten request was paid. A refusal would say that it was not. */

@@ -3,6 +3,7 @@ package dev.rensa.wallet.transfer.writer;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
@@ -141,15 +142,24 @@ public final class TransferJournal {
 
     /** The same, on behalf of an actor. */
     Transfer end(Transfer transfer, TransferState end, String actor, String code, String detail) {
-        Transfer ended = step(transfer, transfer.ended(end, code, detail, now()), actor, code + ": " + detail);
+        Transfer ended = close(transfer, end, actor, code, detail);
         Long nonce = ended.nonce();
-        if (ended.transaction() != null) {
-            endedSenders.add(ended.sender());
-        }
         if (nonce != null && end != TransferState.REPLACED) {
             open.queue(transfer.sender()).free(nonce);
         }
         return ended;
+    }
+
+    /** Ends a transfer of assets whose nonce the wallet has used up, because the ledger refused its operations. */
+    public void endRefused(Transfer transfer, Rejection why) {
+        close(transfer, TransferState.FAILED, Transition.WALLET, why.reason().code(), why.detail());
+    }
+
+    private Transfer close(Transfer transfer, TransferState end, String actor, String code, String detail) {
+        if (transfer.transaction() != null) {
+            endedSenders.add(transfer.sender());
+        }
+        return step(transfer, transfer.ended(end, code, detail, now()), actor, code + ": " + detail);
     }
 
     /** Makes all steps durable at once. */

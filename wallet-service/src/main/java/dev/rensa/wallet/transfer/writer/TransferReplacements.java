@@ -44,7 +44,7 @@ public final class TransferReplacements {
                 throw refused("it is not signed yet: try again in a moment");
             }
             requireRaised(current, fee);
-            Order raised = current.order().withFee(fee);
+            Order raised = current.offeredOrder().withFee(fee);
             Funds.requirePayable(
                     raised.cost().mon(),
                     view,
@@ -56,6 +56,7 @@ public final class TransferReplacements {
     /**
      * Cancels a transfer: at once when it is not signed; otherwise a payment of 1 mon to its own account competes for
      * its nonce with a higher fee, and whichever is mined decides.
+     * For assets it is a transaction without operations, which nodes take at the same fee.
      */
     public CompletionStage<Transfer> cancel(Transfer transfer, String actor) {
         return change(transfer, (state, current) -> {
@@ -67,14 +68,21 @@ public final class TransferReplacements {
             if (current.isBeingCancelled()) {
                 return current;
             }
-            Order selfPayment = Order.selfPayment(
-                    current.sender(),
-                    Amount.ofMon(leastFee(current)),
-                    current.order().validUntil());
+            long fee = current.order().assets() == null ? leastFee(current) : current.highestFee();
             return state.sequencer()
                     .signReplacement(
-                            current, selfPayment, actor, "to be cancelled by a payment of 1 mon to its own account");
+                            current.withObstacles(List.of()),
+                            current.order().cancelling(current.sender(), Amount.ofMon(fee)),
+                            actor,
+                            "to be cancelled by " + cancellation(current));
         });
+    }
+
+    /** The transaction that cancels a transfer, in words. */
+    public static String cancellation(Transfer transfer) {
+        return transfer.order().assets() == null
+                ? "a payment of 1 mon to its own account"
+                : "a transaction without operations";
     }
 
     /** The database may have forgotten its signature. For a transfer of a backup the caller vouches for the rest. */

@@ -8,6 +8,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.fixture.PayoutTexts;
 import dev.rensa.wallet.fixture.TestWorkbook;
@@ -38,7 +39,8 @@ class PayoutReaderTest {
             Amount.ofMon(1),
             1,
             5000,
-            false);
+            false,
+            Transaction.LARGEST_BYTES);
 
     private static final String AIKO = new Address("rns", PublicKey.fromHex("44".repeat(32))).toString();
 

@@ -1,0 +1,149 @@
+package dev.rensa.wallet.api.asset;
+
+import dev.rensa.protocol.api.NodeParameters;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.api.request.AssetLookup;
+import dev.rensa.wallet.api.request.WalletInputs;
+import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.AssetViews;
+import dev.rensa.wallet.asset.OpenOperations;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Assets;
+import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferStore;
+import io.quarkus.vertx.http.Compressed;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** What the accounts of a wallet have of each asset. */
+@Path("/wallets/{id}/assets")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Tag(name = "assets")
+public class HoldingResource {
+
+    /** Strangers can issue any number of assets to an account, and each needs its definition. */
+    private static final int MAX_ASSETS_PER_ACCOUNT = 100;
+
+    /** Accounts that are read at the same time. */
+    private static final int MAX_AT_ONCE = 16;
+
+    private final WalletLookup wallets;
+    private final AssetLookup lookup;
+    private final Assets assets;
+    private final Nodes nodes;
+    private final TransferStore transfers;
+
+    HoldingResource(WalletLookup wallets, AssetLookup lookup, Assets assets, Nodes nodes, TransferStore transfers) {
+        this.wallets = wallets;
+        this.lookup = lookup;
+        this.assets = assets;
+        this.nodes = nodes;
+        this.transfers = transfers;
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(
+            summary = "Lists the assets of a wallet's accounts with their lots",
+            description = "Lots that have expired do not count.")
+    @APIResponse(responseCode = "200", description = "The holdings")
+    @APIResponse(responseCode = "404", description = "unknown-wallet, unknown-account or unknown-asset")
+    @APIResponse(responseCode = "409", description = "no-assets")
+    public AssetViews.HoldingList listHoldings(
+            @PathParam("id") String id,
+            @QueryParam("account") @WalletInputs.AccountIndex @Nullable Integer account,
+            @QueryParam("asset") @NodeParameters.AssetName @Nullable String asset) {
+        Wallet wallet = wallets.wallet(id);
+        List<Account> accounts = account == null ? wallet.accounts() : List.of(WalletLookup.account(wallet, account));
+        AssetId only = asset == null ? null : lookup.definition(asset).id();
+        if (!assets.exist()) {
+            return new AssetViews.HoldingList(List.of(), true);
+        }
+        List<AssetViews.HoldingList> each = accounts.stream()
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, one -> holdings(one, assets.lots(one.key(), only))))
+                .toList();
+        return new AssetViews.HoldingList(
+                each.stream().flatMap(list -> list.assets().stream()).toList(),
+                each.stream().allMatch(AssetViews.HoldingList::complete));
+    }
+
+    private AssetViews.HoldingList holdings(Account account, LotsView view) {
+        Map<String, List<LotsView.LotView>> lots = view.lots().stream()
+                .filter(lot -> !lot.expired())
+                .collect(Collectors.groupingBy(LotsView.LotView::asset));
+        Set<String> held = new TreeSet<>(lots.keySet());
+        view.standings().forEach(standing -> held.add(standing.asset()));
+        OpenOperations open = lots.isEmpty() ? new OpenOperations() : open(account.key(), view.nextNonce());
+        return new AssetViews.HoldingList(
+                held.stream()
+                        .limit(MAX_ASSETS_PER_ACCOUNT)
+                        .map(asset -> holding(
+                                account, AssetId.fromHex(asset), lots.getOrDefault(asset, List.of()), view, open))
+                        .sorted(Comparator.comparing(AssetViews.HoldingView::symbol))
+                        .toList(),
+                view.next() == null && held.size() <= MAX_ASSETS_PER_ACCOUNT);
+    }
+
+    private OpenOperations open(PublicKey sender, long nextNonce) {
+        OpenOperations open = new OpenOperations();
+        for (Transfer transfer : transfers.open(nodes.requireNetwork().hash(), sender)) {
+            Long nonce = transfer.nonce();
+            if (nonce == null || nonce >= nextNonce) {
+                open.add(sender, transfer.paidOperations());
+            }
+        }
+        return open;
+    }
+
+    private AssetViews.HoldingView holding(
+            Account account, AssetId asset, List<LotsView.LotView> lots, LotsView view, OpenOperations open) {
+        AssetDefinition definition = assets.definition(asset);
+        LotsView.StandingView standing = view.standings().stream()
+                .filter(each -> each.asset().equals(asset.toHex()))
+                .findFirst()
+                .orElse(new LotsView.StandingView(asset.toHex(), false, false));
+        long amount = lots.stream().mapToLong(LotsView.LotView::amount).sum();
+        long free = lots.stream()
+                .mapToLong(lot -> Math.max(0, lot.amount() - open.debit(Assets.key(account.key(), lot))))
+                .sum();
+        return new AssetViews.HoldingView(
+                account.index(),
+                asset.toHex(),
+                definition.symbol(),
+                definition.name(),
+                definition.decimals(),
+                amount,
+                definition.toQuantity(amount),
+                standing.frozen() ? 0 : free,
+                standing.frozen(),
+                standing.member(),
+                lots.stream()
+                        .map(lot -> new AssetViews.WalletLotView(
+                                lot.lastDay(), lot.amount(), definition.toQuantity(lot.amount())))
+                        .toList());
+    }
+}

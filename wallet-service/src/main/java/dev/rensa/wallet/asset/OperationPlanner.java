@@ -1,0 +1,239 @@
+package dev.rensa.wallet.asset;
+
+import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.LotChange;
+import dev.rensa.protocol.execution.OperationRules;
+import dev.rensa.protocol.execution.StateOverlay;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.transaction.AssetBody;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Certify;
+import dev.rensa.protocol.transaction.AssetOperation.Clear;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the lots of orders, those that expire first, and checks the result with the protocol's rules. Each order
+ * sees the effects of those that were planned before it. Not thread-safe.
+ */
+public final class OperationPlanner {
+
+    /** Expired lots that one transaction clears. The following transactions clear the rest. */
+    private static final int MAX_CLEARED = 10;
+
+    private final AssetSnapshot snapshot;
+    private final OpenOperations open;
+    private final StateOverlay state;
+    private final BlockContext context;
+
+    /** The lots that may have an amount, in the order of their last days. */
+    private final NavigableSet<LotKey> lots;
+
+    private final List<LotKey> expired;
+
+    /**
+     * The result for one order.
+     *
+     * @param operations to sign; none if nothing can be carried out
+     */
+    public record Plan(List<AssetOperation> operations, List<Obstacle> obstacles) {}
+
+    /**
+     * Starts from a snapshot.
+     *
+     * @param open the sender's transfers that the snapshot does not contain yet
+     */
+    public OperationPlanner(AssetSnapshot snapshot, OpenOperations open) {
+        this.snapshot = snapshot;
+        this.open = open;
+        this.state = new StateOverlay(snapshot.after(open));
+        this.context = new BlockContext(RulesVersion.ASSETS, snapshot.timeMillis(), snapshot.coinSymbol());
+        this.lots = new TreeSet<>(snapshot.lots().keySet());
+        this.expired = new ArrayList<>(snapshot.expired());
+    }
+
+    /** Plans an order. Only the lines of a payout can be left out. */
+    public Plan plan(AssetOrder order) {
+        List<AssetOperation> planned = new ArrayList<>();
+        List<Obstacle> obstacles = new ArrayList<>();
+        for (int index = 0; index < order.wanted().size(); index++) {
+            AssetOperation wish = order.wanted().get(index);
+            Optional<Rejection> broken = earlierObstacle(order, wish, obstacles).or(() -> plan(order, wish, planned));
+            if (broken.isPresent()) {
+                obstacles.add(
+                        new Obstacle(index, broken.get().reason(), broken.get().detail()));
+                if (!order.isSeparable()) {
+                    return new Plan(List.of(), obstacles);
+                }
+            }
+        }
+        // The receipt of a certificate is a statement, and should show nothing else.
+        if (!planned.isEmpty() && planned.stream().noneMatch(Certify.class::isInstance)) {
+            addClearing(planned);
+        }
+        return new Plan(planned, obstacles);
+    }
+
+    /** Whether the rules accept operations that were planned earlier. */
+    public boolean accepts(List<AssetOperation> operations) {
+        return applyAll(operations.stream()
+                        .filter(each -> !(each instanceof Clear))
+                        .toList())
+                .isEmpty();
+    }
+
+    /** A line that resembles one that was left out is left out too. A transaction would not show which one it pays. */
+    private static Optional<Rejection> earlierObstacle(
+            AssetOrder order, AssetOperation wish, List<Obstacle> obstacles) {
+        return obstacles.stream()
+                .filter(obstacle -> AssetOrder.isAlike(order.wanted().get(obstacle.index()), wish))
+                .findFirst()
+                .map(obstacle -> new Rejection(obstacle.reason(), obstacle.detail()));
+    }
+
+    private Optional<Rejection> plan(AssetOrder order, AssetOperation wish, List<AssetOperation> planned) {
+        List<AssetOperation> parts = switch (wish) {
+            case Issue _ -> List.of(wish);
+            case Movement movement -> fromLots(movement, order.definition(wish.asset()));
+            case Certify it ->
+                List.of(new Certify(it.asset(), it.day(), totals(it).orElse(AssetTotals.ZERO), it.memo()));
+            default -> List.of(wish);
+        };
+        Optional<Rejection> broken =
+                state.atomically(() -> applyAll(parts).or(() -> checkSender()).or(() -> checkRoom(planned, parts)));
+        if (broken.isEmpty()) {
+            planned.addAll(parts);
+        } else if (broken.get().reason() == RejectionReason.INSUFFICIENT_LOT && wish instanceof Movement movement) {
+            return Optional.of(shortage(movement, order.definition(wish.asset())));
+        }
+        return broken;
+    }
+
+    /** What the lots do not cover becomes a last part, so that the rules name any other cause first. */
+    private List<AssetOperation> fromLots(Movement wish, AssetDefinition definition) {
+        List<AssetOperation> parts = new ArrayList<>();
+        long left = wish.amount();
+        for (LotKey lot : unexpired(wish, definition)) {
+            long taken = Math.min(left, state.lot(lot).amount());
+            if (taken > 0) {
+                parts.add(part(wish, lot.lastDay(), taken));
+                left -= taken;
+            }
+        }
+        if (AssetOrder.takesAll(wish) ? parts.isEmpty() : left > 0) {
+            parts.add(part(wish, Day.NEVER, Long.MAX_VALUE));
+        }
+        return parts;
+    }
+
+    private Set<LotKey> unexpired(Movement wish, AssetDefinition definition) {
+        PublicKey holder = OperationView.holderOf(wish).orElse(snapshot.sender());
+        Day today = definition.dayAt(snapshot.timeMillis());
+        return lots.subSet(
+                new LotKey(holder, wish.asset(), today), true, new LotKey(holder, wish.asset(), Day.NEVER), true);
+    }
+
+    private static Movement part(Movement wish, Day lastDay, long amount) {
+        return switch (wish) {
+            case Issue it -> it;
+            case Send it -> new Send(it.asset(), it.recipient(), lastDay, amount, it.memo());
+            case Redeem it -> new Redeem(it.asset(), it.shop(), lastDay, amount, it.memo());
+            case Reclaim it -> new Reclaim(it.asset(), it.holder(), it.recipient(), lastDay, amount, it.memo());
+        };
+    }
+
+    private Rejection shortage(Movement wish, AssetDefinition definition) {
+        Set<LotKey> held = unexpired(wish, definition);
+        long available = held.stream().mapToLong(lot -> state.lot(lot).amount()).sum();
+        String detail = AssetOrder.takesAll(wish)
+                ? "the holder has no " + definition.symbol() + " to reclaim"
+                : "it needs " + definition.format(wish.amount()) + ", but the "
+                        + (wish instanceof Reclaim ? "holder" : "account") + " has " + definition.format(available)
+                        + " available";
+        boolean isReserved = held.stream().anyMatch(lot -> open.debit(lot) > 0);
+        return new Rejection(
+                RejectionReason.INSUFFICIENT_FUNDS,
+                detail + (isReserved ? "; more is reserved for open transfers" : ""));
+    }
+
+    private Optional<Rejection> applyAll(List<AssetOperation> operations) {
+        for (AssetOperation operation : operations) {
+            Optional<Rejection> broken = operation instanceof Certify certify
+                    ? check(certify)
+                    : OperationRules.apply(operation, snapshot.sender(), context, state);
+            if (broken.isPresent()) {
+                return broken;
+            }
+            LotChange.of(operation, snapshot.sender()).forEach(change -> lots.add(change.lot()));
+        }
+        return Optional.empty();
+    }
+
+    /** The snapshot has the totals of a day instead of the calendar that the rules would read. */
+    private Optional<Rejection> check(Certify certify) {
+        return totals(certify)
+                .map(real -> real.equals(certify.totals())
+                        ? Optional.<Rejection>empty()
+                        : Optional.of(new Rejection(RejectionReason.WRONG_TOTALS, "the totals have changed")))
+                .orElseGet(() -> OperationRules.apply(certify, snapshot.sender(), context, state));
+    }
+
+    private Optional<AssetTotals> totals(Certify certify) {
+        return Optional.ofNullable(snapshot.totals().get(new AssetSnapshot.AssetDay(certify.asset(), certify.day())));
+    }
+
+    private Optional<Rejection> checkSender() {
+        return snapshot.known()
+                ? Optional.empty()
+                : Optional.of(new Rejection(
+                        RejectionReason.UNKNOWN_SENDER,
+                        "the account has never received coins or assets, so it may not send"));
+    }
+
+    private Optional<Rejection> checkRoom(List<AssetOperation> planned, List<AssetOperation> more) {
+        int bytes = Transaction.SMALLEST_BYTES;
+        // Only a network with small blocks needs the sizes.
+        if (snapshot.maxBytes() < Transaction.LARGEST_BYTES) {
+            bytes += Stream.concat(planned.stream(), more.stream())
+                    .mapToInt(AssetOperation::size)
+                    .sum();
+        }
+        return planned.size() + more.size() <= AssetBody.MAX_OPERATIONS && bytes <= snapshot.maxBytes()
+                ? Optional.empty()
+                : Optional.of(new Rejection(
+                        RejectionReason.SIZE_LIMIT,
+                        "a transaction has at most " + AssetBody.MAX_OPERATIONS + " operations and "
+                                + snapshot.maxBytes() + " bytes, and each lot takes one operation: split the request"));
+    }
+
+    private void addClearing(List<AssetOperation> planned) {
+        for (int cleared = 0; cleared < MAX_CLEARED && !expired.isEmpty(); cleared++) {
+            LotKey lot = expired.getFirst();
+            Clear clear = new Clear(lot.asset(), lot.holder(), lot.lastDay(), "");
+            if (checkRoom(planned, List.of(clear)).isPresent()) {
+                return;
+            }
+            planned.add(clear);
+            expired.removeFirst();
+        }
+    }
+}

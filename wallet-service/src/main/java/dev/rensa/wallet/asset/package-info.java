@@ -1,0 +1,14 @@
+/// Requests for assets: what was asked for, which lots pay it, and what a transaction made of it. No I/O.
+///
+/// **A request names amounts, and a plan names lots.** The plan is made when the request is accepted. If the ledger
+/// refuses it later, the wallet signs another plan with the same nonce, so at most one of them is mined.
+///
+/// **The protocol's own rules check a plan**, on a snapshot of the entries that it reads. A dry run would give a signed
+/// transaction to a node before the wallet has stored it.
+///
+/// **The lines of a payout are packed by the request alone.** A repeated payout then has the same transactions, also if
+/// the database has forgotten the first one.
+@NullMarked
+package dev.rensa.wallet.asset;
+
+import org.jspecify.annotations.NullMarked;

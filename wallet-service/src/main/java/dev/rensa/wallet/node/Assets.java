@@ -1,0 +1,134 @@
+package dev.rensa.wallet.node;
+
+import dev.rensa.protocol.address.InvalidAddressException;
+import dev.rensa.protocol.api.StatusView;
+import dev.rensa.protocol.api.asset.AssetView;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.codec.MalformedException;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.asset.AssetSnapshot;
+import jakarta.inject.Singleton;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Assets and lots as the best node sees them. Each method throws {@link NodeUnavailableException} without a node. Thread-safe. */
+@Singleton
+public final class Assets {
+
+    /** Cached definitions. They never change, and each takes a few hundred bytes. */
+    private static final int MAX_DEFINITIONS = 10_000;
+
+    private final Nodes nodes;
+    private final Map<AssetId, AssetDefinition> definitions = new ConcurrentHashMap<>();
+
+    public Assets(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** A call that a node may refuse. */
+    public interface Query<T> {
+        T ask(Node node) throws NodeRefusalException;
+    }
+
+    /**
+     * Asks the best node.
+     *
+     * @throws ProblemException with the node's problem if it refuses
+     */
+    public <T> T ask(Query<T> query) {
+        return nodes.ask(node -> {
+            try {
+                return query.ask(node);
+            } catch (NodeRefusalException e) {
+                throw new ProblemException(e.problem());
+            }
+        });
+    }
+
+    /** Whether the network has assets. A switch of the rules counts at once. */
+    public boolean exist() {
+        return hasAssets(nodes.ledger().orElse(null))
+                || hasAssets(nodes.ask(Node::status).ledger());
+    }
+
+    private static boolean hasAssets(StatusView.@Nullable LedgerView ledger) {
+        return ledger != null && ledger.rules() >= RulesVersion.ASSETS;
+    }
+
+    /** The definition of the asset with a symbol or an id. */
+    public Optional<AssetDefinition> definition(String name) {
+        return nodes.ask(node -> node.asset(name).map(view -> verified(view, name, prefix())));
+    }
+
+    /** The definition of an asset that a block names. */
+    public AssetDefinition definition(AssetId id) {
+        return find(id).orElseThrow(
+                        () -> new NodeUnavailableException("the best node does not know the asset " + id + " yet"));
+    }
+
+    /** The definition of an asset that may not exist. */
+    public Optional<AssetDefinition> find(AssetId id) {
+        return Optional.ofNullable(definitions.get(id)).or(() -> {
+            Optional<AssetDefinition> found = definition(id.toHex());
+            if (definitions.size() >= MAX_DEFINITIONS) {
+                definitions.clear();
+            }
+            found.ifPresent(definition -> definitions.put(id, definition));
+            return found;
+        });
+    }
+
+    /** The id is the hash of the definition, so a node cannot change the decimals of an asset. */
+    static AssetDefinition verified(AssetView view, String name, String prefix) {
+        try {
+            AssetDefinition definition = view.definition().toDefinition(prefix);
+            String id = definition.id().toHex();
+            if (id.equals(view.id())
+                    && (id.equalsIgnoreCase(name) || definition.symbol().equals(name))) {
+                return definition;
+            }
+        } catch (MalformedException | InvalidAddressException e) {
+            throw new NodeUnavailableException("a node sent an invalid definition of " + name, e);
+        }
+        throw new NodeUnavailableException("a node sent the definition of another asset than " + name);
+    }
+
+    /** The lots and standings of an account. {@code next} is present if it has more than the wallet reads. */
+    public LotsView lots(PublicKey account, @Nullable AssetId asset) {
+        Network network = nodes.requireNetwork();
+        return nodes.ask(node -> new SnapshotReader(node, network).lots(account, asset));
+    }
+
+    /**
+     * Reads what the operations of a sender depend on.
+     *
+     * @param withRecipients whether to read the standings of their recipients, which takes one call for each
+     */
+    public AssetSnapshot snapshot(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
+        Network network = nodes.requireNetwork();
+        return nodes.ask(node -> new SnapshotReader(node, network).read(sender, wanted, withRecipients));
+    }
+
+    private String prefix() {
+        return nodes.requireNetwork().addressPrefix();
+    }
+
+    public static LotKey key(PublicKey holder, LotsView.LotView lot) {
+        String lastDay = lot.lastDay();
+        return new LotKey(
+                holder, AssetId.fromHex(lot.asset()), lastDay == null ? Day.NEVER : Day.of(LocalDate.parse(lastDay)));
+    }
+}

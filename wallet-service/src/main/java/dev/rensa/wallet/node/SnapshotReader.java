@@ -1,0 +1,209 @@
+package dev.rensa.wallet.node;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.asset.AssetDaysView;
+import dev.rensa.protocol.api.asset.LotsView;
+import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.api.route.AssetApi;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetFlag;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.AssetTotals;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.AssetState;
+import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.Standing;
+import dev.rensa.protocol.state.StandingKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Certify;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
+import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
+import dev.rensa.service.node.NodeRefusalException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.asset.AssetSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one {@link AssetSnapshot} from one node. */
+final class SnapshotReader {
+
+    /** An asset has at most 7,307 lots in an account that have not expired. */
+    private static final int MAX_PAGES = 20;
+
+    /** Concurrent calls, enough to hide network latency. */
+    private static final int MAX_AT_ONCE = 16;
+
+    private final Node node;
+    private final Network network;
+    private final Map<AssetId, AssetState> assets = new HashMap<>();
+    private final NavigableMap<LotKey, Long> lots = new TreeMap<>();
+    private final Map<StandingKey, Standing> standings = new HashMap<>();
+    private final Map<AssetSnapshot.AssetDay, AssetTotals> totals = new HashMap<>();
+
+    SnapshotReader(Node node, Network network) {
+        this.node = node;
+        this.network = network;
+    }
+
+    /**
+     * The sender's nonce is read last. If a block arrives meanwhile, the snapshot then permits too much, which the
+     * ledger refuses. In the other order it would count a debit twice, and refuse a valid request.
+     */
+    AssetSnapshot read(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
+        wanted.stream()
+                .map(each -> each instanceof Define it
+                        ? it.definition().symbol()
+                        : each.asset().toHex())
+                .distinct()
+                .forEach(this::readAsset);
+        readOthers(sender, wanted, withRecipients);
+
+        LotsView own = page(sender, null, null);
+        for (AssetId asset : assets.keySet()) {
+            add(new StandingKey(sender, asset), own.next() == null ? own : lots(sender, asset));
+        }
+        long nextNonce = own.next() == null
+                ? own.nextNonce()
+                : node.account(address(sender)).nextNonce();
+        for (AssetOperation operation : wanted) {
+            if (operation instanceof Certify certify) {
+                readTotals(certify, own.timeMillis());
+            }
+        }
+        List<LotKey> expired = own.lots().stream()
+                .filter(LotsView.LotView::expired)
+                .map(lot -> Assets.key(sender, lot))
+                .toList();
+        return new AssetSnapshot(
+                sender,
+                nextNonce,
+                own.timeMillis(),
+                own.known(),
+                network.coinSymbol(),
+                network.maxTransactionBytes(),
+                assets,
+                lots,
+                standings,
+                totals,
+                expired);
+    }
+
+    private void readAsset(String name) {
+        node.asset(name).ifPresent(view -> {
+            AssetDefinition definition = Assets.verified(view, name, network.addressPrefix());
+            PublicKey issuer =
+                    Address.parse(view.issuer(), network.addressPrefix()).key();
+            long issued = view.totals().issued();
+            AssetId id = definition.id();
+            assets.put(
+                    id,
+                    new AssetState(
+                            id,
+                            definition,
+                            issuer,
+                            issued,
+                            issued - view.totals().outstanding()));
+        });
+    }
+
+    private void readOthers(PublicKey sender, List<AssetOperation> wanted, boolean withRecipients) {
+        Set<StandingKey> others = new HashSet<>();
+        for (AssetOperation operation : wanted) {
+            AssetState asset = assets.get(operation.asset());
+            Optional<StandingKey> recipient = OperationView.recipientOf(operation)
+                    .filter(_ -> withRecipients && operation instanceof Movement)
+                    .map(account -> new StandingKey(account, operation.asset()));
+            if (asset == null) {
+                // The request defines the asset, so it has no members yet.
+                recipient.ifPresent(key -> standings.put(key, key.absent()));
+                continue;
+            }
+            if (operation instanceof Reclaim reclaim) {
+                others.add(new StandingKey(reclaim.holder(), asset.id()));
+            }
+            if (asset.definition().is(AssetFlag.CONTROLLABLE)
+                    || asset.definition().is(AssetFlag.MEMBERS_ONLY)) {
+                recipient.ifPresent(others::add);
+            }
+        }
+        others.stream()
+                .filter(key -> !key.account().equals(sender))
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, key -> Map.entry(key, lots(key.account(), key.asset()))))
+                .forEach(answer -> add(answer.getKey(), answer.getValue()));
+    }
+
+    private void add(StandingKey key, LotsView view) {
+        String asset = key.asset().toHex();
+        view.lots().stream()
+                .filter(lot -> lot.asset().equals(asset))
+                .forEach(lot -> lots.put(Assets.key(key.account(), lot), lot.amount()));
+        standings.put(
+                key,
+                view.standings().stream()
+                        .filter(standing -> standing.asset().equals(asset))
+                        .findFirst()
+                        .map(standing -> new Standing(key, standing.member(), standing.frozen()))
+                        .orElse(key.absent()));
+    }
+
+    private void readTotals(Certify certify, long timeMillis) {
+        AssetState asset = assets.get(certify.asset());
+        if (asset != null && certify.day().isBefore(asset.definition().dayAt(timeMillis))) {
+            String next = new Day(certify.day().number() + 1).toString();
+            AssetDaysView days = require(_ -> node.assetDays(asset.id().toHex(), next, next));
+            totals.put(
+                    new AssetSnapshot.AssetDay(asset.id(), certify.day()),
+                    days.opening().toTotals());
+        }
+    }
+
+    /** Joins the pages of an account. */
+    LotsView lots(PublicKey account, @Nullable AssetId asset) {
+        LotsView page = page(account, asset, null);
+        List<LotsView.LotView> all = new ArrayList<>(page.lots());
+        List<LotsView.StandingView> decided = new ArrayList<>(page.standings());
+        for (int pages = 1; pages < MAX_PAGES && page.next() != null; pages++) {
+            page = page(account, asset, page.next());
+            all.addAll(page.lots());
+            decided.addAll(page.standings());
+        }
+        return new LotsView(
+                page.address(),
+                page.known(),
+                page.nextNonce(),
+                all,
+                decided,
+                page.next(),
+                page.height(),
+                page.timeMillis());
+    }
+
+    private LotsView page(PublicKey account, @Nullable AssetId asset, @Nullable String after) {
+        return require(
+                _ -> node.lots(address(account), asset == null ? null : asset.toHex(), after, AssetApi.MAX_LOTS));
+    }
+
+    /** The node has named the asset itself, so a refusal is its own failure. */
+    private <T> T require(Assets.Query<T> query) {
+        try {
+            return query.ask(node);
+        } catch (NodeRefusalException e) {
+            throw new NodeUnavailableException("the node at " + node.url() + " refuses a query: " + e.getMessage(), e);
+        }
+    }
+
+    private String address(PublicKey account) {
+        return new Address(network.addressPrefix(), account).toString();
+    }
+}

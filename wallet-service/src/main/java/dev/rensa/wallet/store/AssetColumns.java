@@ -1,0 +1,126 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.codec.ByteReader;
+import dev.rensa.protocol.codec.ByteWriter;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.Obstacle;
+import dev.rensa.wallet.asset.OperationBytes;
+import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.wallet.asset.Validity;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The texts of the columns that hold operations. The formats never change. */
+final class AssetColumns {
+
+    private static final int EXPECTED_BYTES = 512;
+    private static final int NO_LINE = -1;
+
+    private AssetColumns() {}
+
+    /** Definitions, deadline, first line, validities, what is wanted, and the plan if it differs. */
+    static String encode(AssetOrder order) {
+        ByteWriter out = new ByteWriter(EXPECTED_BYTES);
+        writeDefinitions(out, order.definitions());
+        out.writeU63(order.validUntilMillis()).writeInt(Objects.requireNonNullElse(order.firstLine(), NO_LINE));
+        out.writeU8(order.validities().size());
+        order.validities()
+                .forEach((asset, validity) -> out.writeFixed(asset)
+                        .writeU16(validity.months())
+                        .writeU16(validity.days())
+                        .writeFlag(validity.monthEnd()));
+        out.writeBytes(OperationBytes.of(order.wanted()));
+        if (!order.plan().equals(order.wanted())) {
+            out.writeBytes(OperationBytes.of(order.plan()));
+        }
+        return text(out.toBytes());
+    }
+
+    static AssetOrder order(String text) {
+        return ByteReader.decodeAll(bytes(text), in -> {
+            Map<AssetId, AssetDefinition> definitions = readDefinitions(in);
+            long validUntilMillis = in.readU63();
+            int line = in.readInt();
+            Map<AssetId, Validity> validities = new HashMap<>();
+            for (int left = in.readU8(); left > 0; left--) {
+                validities.put(AssetId.read(in), new Validity(in.readU16(), in.readU16(), in.readFlag()));
+            }
+            List<AssetOperation> wanted = OperationBytes.read(in);
+            List<AssetOperation> plan = in.remaining() == 0 ? wanted : OperationBytes.read(in);
+            return new AssetOrder(
+                    definitions, wanted, plan, validUntilMillis, line == NO_LINE ? null : line, validities);
+        });
+    }
+
+    static String encode(ReceivedAssets received) {
+        ByteWriter out = new ByteWriter(EXPECTED_BYTES).writeFixed(received.transaction());
+        writeDefinitions(out, received.definitions());
+        out.writeBytes(OperationBytes.of(received.operations()));
+        return text(out.toBytes());
+    }
+
+    static ReceivedAssets received(String text) {
+        return ByteReader.decodeAll(
+                bytes(text),
+                in -> new ReceivedAssets(
+                        TransactionId.of(in.readBytes(TransactionId.LENGTH)),
+                        readDefinitions(in),
+                        OperationBytes.read(in)));
+    }
+
+    /** One line for each: index, number of the reason, and detail. Null for none. */
+    static @Nullable String encode(List<Obstacle> obstacles) {
+        return obstacles.isEmpty()
+                ? null
+                : obstacles.stream()
+                        .map(each -> each.index() + " " + each.reason().number() + " "
+                                + each.detail().replace('\n', ' '))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    static List<Obstacle> obstacles(@Nullable String text) {
+        return text == null
+                ? List.of()
+                : Stream.of(text.split("\n", -1))
+                        .map(line -> line.split(" ", 3))
+                        .map(fields -> new Obstacle(
+                                Integer.parseInt(fields[0]),
+                                RejectionReason.ofNumber(Integer.parseInt(fields[1]))
+                                        .orElse(RejectionReason.INVALID_TRANSACTION),
+                                fields[2]))
+                        .toList();
+    }
+
+    static String text(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    static byte[] bytes(String text) {
+        return Base64.getDecoder().decode(text);
+    }
+
+    private static void writeDefinitions(ByteWriter out, Map<AssetId, AssetDefinition> definitions) {
+        out.writeU8(definitions.size());
+        definitions.values().forEach(definition -> definition.write(out));
+    }
+
+    private static Map<AssetId, AssetDefinition> readDefinitions(ByteReader in) {
+        Map<AssetId, AssetDefinition> definitions = new HashMap<>();
+        for (int left = in.readU8(); left > 0; left--) {
+            AssetDefinition definition = AssetDefinition.read(in);
+            definitions.put(definition.id(), definition);
+        }
+        return definitions;
+    }
+}

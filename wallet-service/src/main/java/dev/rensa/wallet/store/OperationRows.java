@@ -1,0 +1,66 @@
+package dev.rensa.wallet.store;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.transfer.Transfer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Writes one row per operation of new transfers and received payments. Lists find them by these rows. */
+final class OperationRows {
+
+    private static final String COLUMNS = "position, asset, counterparty, memo";
+
+    private OperationRows() {}
+
+    static void insertTransfers(Sql sql, List<Transfer> transfers) throws SQLException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        for (Transfer transfer : transfers) {
+            AssetOrder order = transfer.order().assets();
+            if (order == null) {
+                continue;
+            }
+            for (int position = 0; position < order.wanted().size(); position++) {
+                AssetOperation operation = order.wanted().get(position);
+                PublicKey counterparty = AssetOrder.counterparty(operation, transfer.sender());
+                rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
+            }
+            for (Map.Entry<AssetId, Validity> validity : order.validities().entrySet()) {
+                JdbcValidityStore.save(sql, validity.getKey(), validity.getValue());
+            }
+        }
+        sql.batch(Sql.insert("transfer_operation", "transfer_id, " + COLUMNS), rows, row -> row);
+    }
+
+    static void insertReceived(Sql sql, List<ReceivedPayment> payments) throws SQLException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        for (ReceivedPayment payment : payments) {
+            ReceivedAssets assets = payment.assets();
+            for (int position = 0;
+                    assets != null && position < assets.operations().size();
+                    position++) {
+                PublicKey sender = Objects.requireNonNull(payment.sender(), "assets have a sender");
+                rows.add(Sql.values(
+                        payment.network().toHex(),
+                        payment.id().toHex(),
+                        values(position, assets.operations().get(position), sender)));
+            }
+        }
+        sql.batch(Sql.insert("received_operation", "network, payment_id, " + COLUMNS), rows, row -> row);
+    }
+
+    private static List<Object> values(int position, AssetOperation operation, PublicKey counterparty) {
+        return List.of(
+                position, operation.asset().toHex(), counterparty.toHex(), ReceivedPayment.storable(operation.memo()));
+    }
+}

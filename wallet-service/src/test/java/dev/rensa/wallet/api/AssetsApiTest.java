@@ -1,0 +1,198 @@
+package dev.rensa.wallet.api;
+
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.crypto.TransactionId;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
+import io.restassured.response.ValidatableResponse;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.function.Function;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+/** A café's points through the API. The stories in the package {@code transfer} cover faults. */
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class AssetsApiTest {
+
+    private static final String STRANGER = new Address("rns", PublicKey.fromHex("11".repeat(32))).toString();
+    private static final String FROZEN = new Address("rns", PublicKey.fromHex("22".repeat(32))).toString();
+
+    FakeChain chain;
+
+    private final String points = AssetSteps.freshSymbol();
+    private final String yen = AssetSteps.freshSymbol();
+    private String cafe;
+    private String hanako;
+    private String shop;
+    private String card;
+    private String opening;
+
+    /** One test, because each wait for the wallet's next round takes a second. */
+    @Test
+    void shouldRunThePointsOfACafe() {
+        open();
+        showsHoldingsAndAssets();
+        refusesBadInput();
+        String payout = paysOutFromATable();
+        String redemption = redeemsTwoAssetsOnce();
+
+        AssetSteps.mineUntil(chain, "/transfers/" + redemption, "state", "final");
+        AssetSteps.mineUntil(chain, payout, "payout.states.final", 2);
+
+        showsWhatWasPaid(redemption, payout);
+        refusesAssetsUnderAPolicy();
+    }
+
+    private void open() {
+        WalletSteps.awaitNodes();
+        cafe = WalletSteps.wallet("cafe");
+        hanako = WalletSteps.wallet("hanako");
+        shop = WalletSteps.address(cafe);
+        card = WalletSteps.address(hanako);
+        chain.fund(Address.parse(shop, "rns").key(), Amount.ofCoins(5).mon());
+        Awaitility.await().until(() -> get("/wallets/" + cafe).getLong("balance") > 0);
+        opening = AssetSteps.carryOut(
+                cafe,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s','cap':1000,'controllable':true},'validity':{'days':90}}"
+                        .formatted(points),
+                "{'kind':'define','definition':{'symbol':'%s','decimals':2,'transferable':false}}".formatted(yen),
+                "{'kind':'freeze','asset':'%s','holder':'%s'}".formatted(points, FROZEN),
+                AssetSteps.move("issue", "500", points, card),
+                AssetSteps.move("issue", "10.5", yen, card));
+    }
+
+    private void showsHoldingsAndAssets() {
+        JsonPath asset = get("/assets/" + points);
+        assertThat(asset.getString("issuerWalletId")).isEqualTo(cafe);
+        assertThat(asset.getInt("validity.days")).isEqualTo(90);
+        JsonPath held = get("/wallets/" + hanako + "/assets?asset=" + points);
+        assertThat(held.getString("assets[0].quantity")).isEqualTo("500");
+        assertThat(held.getString("assets[0].lots[0].lastDay"))
+                .isEqualTo(
+                        LocalDate.parse(asset.getString("today")).plusDays(89).toString());
+        assertThat(get("/wallets/" + hanako + "/assets").getList("assets.amount"))
+                .containsExactlyInAnyOrder(500, 1050);
+        assertThat(get("/transfers/" + opening).getLong("fee"))
+                .isEqualTo(Amount.ofCoins(2).mon());
+        assertThat(get("/status").getInt("rules")).isEqualTo(2);
+    }
+
+    private void refusesBadInput() {
+        String good = AssetSteps.move("issue", "1", points, card);
+        Map.of(
+                        AssetSteps.move("issue", "1.5", points, card), "too-many-decimals",
+                        AssetSteps.move("issue", "0", points, card), "amount-not-positive",
+                        AssetSteps.move("issue", "500", points, card), "cap-exceeded",
+                        AssetSteps.move("issue", "1", points, FROZEN), "account-frozen",
+                        AssetSteps.move("issue", "1", "NOTHING", card), "unknown-asset",
+                        AssetSteps.move("transfer", "1", yen, card), "not-transferable",
+                        AssetSteps.move("redeem", "1", points, card), "insufficient-funds",
+                        good.replace("}", ",'lastDay':'2020-01-01'}"), "last-day-passed",
+                        good.replace("}", ",'holder':'" + card + "'}"), "malformed-request",
+                        "{'kind':'define','definition':{'symbol':'%s','name':'other'}}".formatted(points),
+                                "symbol-taken")
+                .forEach((operation, code) -> {
+                    JsonPath problem = AssetSteps.operate(cafe, "bad", good, operation)
+                            .extract()
+                            .jsonPath();
+                    assertThat(problem.getString("code")).as(problem.prettify()).isEqualTo(code);
+                    assertThat(problem.getInt("operation")).isEqualTo(1);
+                    assertThat(problem.getString("detail")).startsWith("operation 1 (");
+                });
+        assertThat(given().get("/assets/NOTHING").statusCode()).isEqualTo(404);
+    }
+
+    private String paysOutFromATable() {
+        String table =
+                "recipient,quantity,memo\n%s,1.25,first\n%s,2,second\ntotal,3.25,\n".formatted(STRANGER, STRANGER);
+        Function<String, ValidatableResponse> post = text -> given().contentType("text/csv")
+                .header("Idempotency-Key", "bonus")
+                .body(text)
+                .post("/wallets/" + cafe + "/payouts?kind=issue&lastDay=never&asset=" + yen)
+                .then();
+        assertThat(post.apply(table.replace("quantity", "coins"))
+                        .statusCode(400)
+                        .extract()
+                        .asString())
+                .contains("quantity");
+        JsonPath payout = post.apply(table).statusCode(202).extract().jsonPath();
+        assertThat(payout.getString("quantity")).isEqualTo("3.25");
+        assertThat(get("/wallets/" + cafe + "/payouts").getList("payouts")).isEmpty();
+        assertThat(get("/wallets/" + cafe + "/payouts?asset=" + yen).getList("payouts"))
+                .hasSize(1);
+        return "/wallets/" + cafe + "/payouts/" + payout.getString("id");
+    }
+
+    private String redeemsTwoAssetsOnce() {
+        String[] both = {AssetSteps.move("redeem", "120", points, shop), AssetSteps.move("redeem", "10.5", yen, shop)};
+        String first = AssetSteps.operate(hanako, "tea", both)
+                .statusCode(202)
+                .extract()
+                .asString();
+        assertThat(AssetSteps.operate(hanako, "tea", both)
+                        .header("Idempotency-Replayed", "true")
+                        .extract()
+                        .asString())
+                .isEqualTo(first);
+        AssetSteps.operate(hanako, "tea", both[0]).statusCode(422);
+        assertThat(get("/wallets/" + hanako + "/assets?asset=" + points).getInt("assets[0].available"))
+                .isEqualTo(380);
+        Awaitility.await()
+                .until(() -> get("/wallets/" + cafe + "/incoming?asset=all")
+                                .getList("incoming")
+                                .size()
+                        == 1);
+        assertThat(get("/wallets/" + cafe + "/incoming").getList("incoming")).isEmpty();
+        String id = JsonPath.from(first).getString("id");
+        given().get("/transfers/" + id + "/receipt").then().statusCode(409);
+        return id;
+    }
+
+    private void showsWhatWasPaid(String redemption, String payout) {
+        JsonPath paid = get("/transfers/" + redemption);
+        assertThat(paid.getString("kind") + paid.getLong("amount")).isEqualTo("assets0");
+        assertThat(paid.getList("operations.change")).containsExactly(-120, -1050);
+        Hash id = ReceivedAssets.idOf(
+                TransactionId.fromHex(paid.getString("transactionId")),
+                Address.parse(shop, "rns").key());
+        JsonPath received = get("/wallets/" + cafe + "/received/" + id.toHex());
+        assertThat(received.getList("operations.quantity")).containsExactly("120", "10.5");
+        assertThat(received.getList("operations.change")).containsExactly(0, 0);
+        assertThat(get(payout + "?from=1").getList("transfers.memo")).containsExactly("second");
+        assertThat(get("/transfers/" + redemption + "/receipt").getString("networkHash"))
+                .isEqualTo(chain.network().toHex());
+        assertThat(get("/assets/" + points + "/statement").getInt("closing.outstanding"))
+                .isEqualTo(380);
+        assertThat(given().get("/assets/" + points + "/statement.csv").asString())
+                .contains("380");
+    }
+
+    private void refusesAssetsUnderAPolicy() {
+        WalletSteps.wantApproval(hanako);
+
+        assertThat(AssetSteps.operate(hanako, "cake", AssetSteps.move("redeem", "1", points, shop))
+                        .statusCode(422)
+                        .extract()
+                        .asString())
+                .contains("asset-not-allowed");
+    }
+
+    private static JsonPath get(String path) {
+        return given().get(path).then().statusCode(200).extract().jsonPath();
+    }
+}
