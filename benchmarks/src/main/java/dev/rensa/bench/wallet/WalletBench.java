@@ -7,7 +7,8 @@ import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
 import dev.rensa.cli.rest.RefusedException;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -74,9 +75,9 @@ public final class WalletBench {
             network.start(1);
             wallet.awaitReady();
             LocalNode node = network.nodes().getFirst();
-            WalletAccount payer = wallet.client().create("payer");
+            RensaWallet payer = wallet.client().wallets().create(NewWallet.labelled("payer"));
             fund(network, node, payer.address());
-            URI url = wallet.url().resolve("/wallets/" + payer.wallet() + "/transfers");
+            URI url = wallet.url().resolve("/wallets/" + payer.id() + "/transfers");
             Wrk.prepare(directory, order(url, "warm", WARM_UP * transfers)).replay();
             awaitPaid(node, (long) WARM_UP * transfers);
             List<Round> rounds = IntStream.range(0, ROUNDS)

@@ -3,7 +3,7 @@ package dev.rensa.cli.demo;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.client.Rensa;
 import dev.rensa.protocol.api.StatusView;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,8 @@ public final class Demo {
         RensaScript rensa = RensaScript.at(script);
         StoryPrinter printer = new StoryPrinter(out);
         try {
-            DemoStage stage = new DemoStage(nodesOf(settings), new WalletClient(settings.wallet()), rensa, printer);
+            DemoStage stage =
+                    new DemoStage(nodesOf(settings), Rensa.at(settings.wallet().toString()), rensa, printer);
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {
                 printer.tell(new FinalityStory(stage).steps());
             } else {

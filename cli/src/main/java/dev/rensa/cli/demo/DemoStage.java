@@ -7,20 +7,21 @@ import static dev.rensa.cli.demo.StoryPrinter.inSeconds;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.UnansweredException;
-import dev.rensa.cli.rest.WalletClient;
-import dev.rensa.cli.rest.WalletClient.TransferView;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PaymentState;
 import dev.rensa.protocol.api.BlockView;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.money.Amount;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network that a story plays on, and what every story does with it. */
-record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa, StoryPrinter printer) {
+record DemoStage(List<NodeClient> nodes, Rensa wallet, RensaScript rensa, StoryPrinter printer) {
 
     /** On one machine news travel in milliseconds; this only bounds how long a broken network is watched. */
     static final Duration GOSSIP_LIMIT = Duration.ofSeconds(15);
@@ -53,6 +54,15 @@ record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa,
         return nodes.subList(0, nodes.size() - 1);
     }
 
+    /** The wallet that pays first. Later runs find it again. */
+    RensaWallet a() {
+        return wallet.wallets().getOrCreate("A of the demo");
+    }
+
+    RensaWallet b() {
+        return wallet.wallets().getOrCreate("B of the demo");
+    }
+
     /** Waits until every node has found the others, and checks that all are of one network. */
     void meet() {
         await(
@@ -83,7 +93,7 @@ record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa,
     }
 
     /** Starts the killed node, and waits until it has what the first one has now. */
-    void bringVictimBack(WalletAccount account, Amount balance) {
+    void bringVictimBack(RensaWallet account, Amount balance) {
         rensa("start", victim().name());
         String tip = first().status().tip();
         Duration taken = await(
@@ -98,21 +108,28 @@ record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa,
     }
 
     /** Pays, and waits until the transaction is on its way. Returns its id. */
-    String pay(WalletAccount from, WalletAccount to, Amount amount, Amount fee) {
-        String transfer = wallet.transfer(
-                from, to.address(), amount.mon(), fee.mon(), UUID.randomUUID().toString());
+    String pay(RensaWallet from, RensaWallet to, Amount amount, Amount fee) {
+        String transfer = from.pay(Coins.ofMon(amount.mon()), to.address())
+                .fee(Coins.ofMon(fee.mon()))
+                .send()
+                .id();
         await(
                 WALLET_LIMIT,
                 () -> isSubmitted(transfer),
                 () -> "The wallet has not submitted the transfer; it is "
-                        + wallet.transfer(transfer).state());
-        return wallet.transfer(transfer).transactionId();
+                        + wallet.payments().get(transfer).state().code());
+        return wallet.payments().get(transfer).transactionId().orElseThrow();
     }
 
     private boolean isSubmitted(String transfer) {
-        TransferView now = wallet.transfer(transfer);
-        check(!now.hasFailed(), "The wallet ended the transfer: it is %s, %s", now.state(), now.reason());
-        return now.isSubmitted();
+        Payment now = wallet.payments().get(transfer);
+        PaymentState state = now.state();
+        check(
+                !state.isUnpaid(),
+                "The wallet ended the transfer: it is %s, %s",
+                state.code(),
+                now.reason().orElse(""));
+        return state == PaymentState.SUBMITTED || state == PaymentState.MINED || state == PaymentState.FINAL;
     }
 
     void agree(List<NodeClient> among) {
@@ -131,12 +148,12 @@ record DemoStage(List<NodeClient> nodes, WalletClient wallet, RensaScript rensa,
                 outcome.output().strip());
     }
 
-    void checkBalance(NodeClient node, WalletAccount account, Amount expected) {
+    void checkBalance(NodeClient node, RensaWallet account, Amount expected) {
         Amount balance = balance(node, account);
         check(balance.equals(expected), "%s says that B has %s, not %s", node, coins(balance), coins(expected));
     }
 
-    static Amount balance(NodeClient node, WalletAccount account) {
+    static Amount balance(NodeClient node, RensaWallet account) {
         return Amount.ofMon(node.account(account.address()).balance());
     }
 

@@ -5,7 +5,10 @@ import static dev.rensa.cli.demo.StoryPrinter.check;
 import static dev.rensa.cli.demo.StoryPrinter.inSeconds;
 
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Payment;
 import dev.rensa.protocol.api.FinalityView;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.money.Amount;
@@ -24,9 +27,6 @@ final class FinalityStory {
     private final StoryPrinter printer;
 
     /** Filled by the first steps, for the later ones. */
-    private WalletAccount a = WalletAccount.NONE;
-
-    private WalletAccount b = WalletAccount.NONE;
     private String transaction = "";
 
     /** What B has left from earlier runs. */
@@ -41,30 +41,30 @@ final class FinalityStory {
         return List.of(
                 new Step("The nodes are one network", stage::meet),
                 new Step("A gets two coins from the faucet", this::fund),
-                new Step("A pays one coin to B, and nothing can undo it", () -> payAndWait(a, b, COIN, stage.nodes())),
+                new Step(
+                        "A pays one coin to B, and nothing can undo it",
+                        () -> payAndWait(stage.a(), stage.b(), COIN, stage.nodes())),
                 new Step("The validators signed for it", this::showVotes),
                 new Step("One node is killed without warning", stage::killVictim),
                 new Step("The others go on: B gives half a coin back", this::payHalfACoinBack),
                 new Step(
                         "The killed node returns and catches up",
-                        () -> stage.bringVictimBack(b, savings.plus(HALF_A_COIN))));
+                        () -> stage.bringVictimBack(stage.b(), savings.plus(HALF_A_COIN))));
     }
 
     private void fund() {
-        a = stage.wallet().findOrCreate("A of the demo");
-        b = stage.wallet().findOrCreate("B of the demo");
-        savings = DemoStage.balance(stage.first(), b);
-        Amount funded = DemoStage.balance(stage.first(), a).plus(TWO_COINS);
-        stage.wallet().drip(a.address(), TWO_COINS.mon());
+        savings = DemoStage.balance(stage.first(), stage.b());
+        Amount funded = DemoStage.balance(stage.first(), stage.a()).plus(TWO_COINS);
+        stage.wallet().faucet(Coins.ofMon(TWO_COINS.mon()), stage.a().address()).send();
         Duration taken = await(
                 DemoStage.GOSSIP_LIMIT,
                 () -> stage.nodes().stream()
-                        .allMatch(node -> DemoStage.balance(node, a).equals(funded)),
+                        .allMatch(node -> DemoStage.balance(node, stage.a()).equals(funded)),
                 () -> "The coins are not on every node");
         printer.say("Every node says after %s: A has %s", inSeconds(taken), DemoStage.coins(funded));
     }
 
-    private void payAndWait(WalletAccount from, WalletAccount to, Amount amount, List<NodeClient> among) {
+    private void payAndWait(RensaWallet from, RensaWallet to, Amount amount, List<NodeClient> among) {
         transaction = stage.pay(from, to, amount, Amount.ZERO);
         Duration taken = await(
                 DemoStage.GOSSIP_LIMIT,
@@ -75,12 +75,12 @@ final class FinalityStory {
         awaitFinalInTheWallet(from);
     }
 
-    private void awaitFinalInTheWallet(WalletAccount from) {
+    private void awaitFinalInTheWallet(RensaWallet from) {
         await(
                 DemoStage.WALLET_LIMIT,
-                () -> stage.wallet().transfers(from.wallet()).values().stream()
-                        .filter(transfer -> transfer.transactionId().equals(transaction))
-                        .anyMatch(transfer -> transfer.state().equals("final")),
+                () -> from.sent(Where.coins()).items().stream()
+                        .filter(payment -> payment.transactionId().equals(Optional.of(transaction)))
+                        .anyMatch(Payment::isFinal),
                 () -> "The wallet does not say that the payment is final");
         printer.say("The wallet says so, too.");
     }
@@ -107,9 +107,9 @@ final class FinalityStory {
     }
 
     private void payHalfACoinBack() {
-        payAndWait(b, a, HALF_A_COIN, stage.survivors());
+        payAndWait(stage.b(), stage.a(), HALF_A_COIN, stage.survivors());
         for (NodeClient node : stage.survivors()) {
-            stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
+            stage.checkBalance(node, stage.b(), savings.plus(HALF_A_COIN));
         }
         printer.say("%s say: B has %s", DemoStage.names(stage.survivors()), DemoStage.coins(savings.plus(HALF_A_COIN)));
     }

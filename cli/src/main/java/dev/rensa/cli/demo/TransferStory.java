@@ -7,7 +7,6 @@ import static dev.rensa.cli.demo.StoryPrinter.inSeconds;
 import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.cli.rest.RefusedException;
 import dev.rensa.cli.rest.UnansweredException;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.genesis.GenesisDocument;
@@ -37,10 +36,8 @@ final class TransferStory {
     private final List<NodeClient> minersAtRest = new ArrayList<>();
 
     /** Filled by the first steps, for the later ones. */
-    private WalletAccount a = WalletAccount.NONE;
-
-    private WalletAccount b = WalletAccount.NONE;
     private Amount fee = Amount.ZERO;
+
     private String transaction = "";
 
     /** What B has left from earlier runs. */
@@ -89,10 +86,8 @@ final class TransferStory {
     }
 
     private void createWallets() {
-        a = stage.wallet().findOrCreate("A of the demo");
-        b = stage.wallet().findOrCreate("B of the demo");
-        printer.say("A  %s", a.address());
-        printer.say("B  %s", b.address());
+        printer.say("A  %s", stage.a().address());
+        printer.say("B  %s", stage.b().address());
     }
 
     private void mineForA() {
@@ -102,17 +97,18 @@ final class TransferStory {
 
         int blocks = 0;
         // The first block also mines what an interrupted run left in the mempool.
-        while (blocks == 0 || DemoStage.balance(stage.first(), a).mon() < needed) {
+        while (blocks == 0 || DemoStage.balance(stage.first(), stage.a()).mon() < needed) {
             check(blocks < MAX_BLOCKS_FOR_A, "%d blocks did not earn A a coin; the subsidy is too small", blocks);
-            stage.first().mine(1, a.address());
+            stage.first().mine(1, stage.a().address());
             blocks++;
         }
-        savings = DemoStage.balance(stage.first(), b);
-        Amount earned = DemoStage.balance(stage.first(), a);
+        savings = DemoStage.balance(stage.first(), stage.b());
+        Amount earned = DemoStage.balance(stage.first(), stage.a());
 
         Duration taken = await(
                 DemoStage.GOSSIP_LIMIT,
-                () -> nodes.stream().allMatch(node -> DemoStage.balance(node, a).equals(earned)),
+                () -> nodes.stream()
+                        .allMatch(node -> DemoStage.balance(node, stage.a()).equals(earned)),
                 () -> "A's reward is not on every node");
         printer.say(
                 "%s mined %d for A, who now has %s; every node knew after %s.",
@@ -120,7 +116,7 @@ final class TransferStory {
     }
 
     private void payOneCoin() {
-        transaction = stage.pay(a, b, COIN, fee);
+        transaction = stage.pay(stage.a(), stage.b(), COIN, fee);
         Duration taken = await(
                 DemoStage.GOSSIP_LIMIT,
                 () -> nodes.stream().allMatch(node -> isIn(node, transaction, "pending")),
@@ -141,21 +137,21 @@ final class TransferStory {
 
     private void readBalances() {
         for (NodeClient node : nodes) {
-            stage.checkBalance(node, b, savings.plus(COIN));
+            stage.checkBalance(node, stage.b(), savings.plus(COIN));
             printer.say("%s says: B has %s", node, DemoStage.coins(savings.plus(COIN)));
         }
     }
 
     private void payHalfACoinBack() {
         // The fee is B's to pay, so B must have more than what it sends.
-        transaction = stage.pay(b, a, HALF_A_COIN.minus(fee), fee);
+        transaction = stage.pay(stage.b(), stage.a(), HALF_A_COIN.minus(fee), fee);
         await(
                 DemoStage.GOSSIP_LIMIT,
                 () -> stage.survivors().stream().allMatch(node -> isIn(node, transaction, "pending")),
                 () -> "The transaction is not in every mempool that is left");
         String block = mineTransaction(stage.survivors());
         for (NodeClient node : stage.survivors()) {
-            stage.checkBalance(node, b, savings.plus(HALF_A_COIN));
+            stage.checkBalance(node, stage.b(), savings.plus(HALF_A_COIN));
         }
         // The killed node mines as soon as it is back; so far behind, it cannot get ahead before it has seen the
         // others.
@@ -167,7 +163,7 @@ final class TransferStory {
     }
 
     private void bringItBack() {
-        stage.bringVictimBack(b, savings.plus(HALF_A_COIN));
+        stage.bringVictimBack(stage.b(), savings.plus(HALF_A_COIN));
     }
 
     /** Mines a block and waits until these nodes have it, with the transaction in it. Returns its hash. */

@@ -1,4 +1,4 @@
-/** Clients of the REST APIs of node, wallet and explorer. */
+/** Clients of the REST APIs of node and explorer. The module client has that of the wallet. */
 @NullMarked
 package dev.rensa.cli.rest;
 

@@ -2,7 +2,10 @@ package dev.rensa.cli.training;
 
 import dev.rensa.cli.rest.ExplorerClient;
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -17,7 +20,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,14 +45,14 @@ public final class TrainingLoad {
     private static final Genesis GENESIS = DevelopmentGenesis.get();
 
     private final List<NodeClient> nodes;
-    private final WalletClient wallet;
+    private final Rensa wallet;
     private final ExplorerClient explorer;
     private final List<Sender> senders =
             IntStream.range(0, SENDERS).mapToObj(Sender::new).toList();
     private final Sender recipient = new Sender(SENDERS);
 
     /** The nodes must be connected, and mine only on request. */
-    public TrainingLoad(List<NodeClient> nodes, WalletClient wallet, ExplorerClient explorer) {
+    public TrainingLoad(List<NodeClient> nodes, Rensa wallet, ExplorerClient explorer) {
         this.nodes = List.copyOf(nodes);
         this.wallet = wallet;
         this.explorer = explorer;
@@ -61,17 +63,18 @@ public final class TrainingLoad {
         List<URI> urls = Stream.of(arguments).map(URI::create).toList();
         new TrainingLoad(
                         List.of(new NodeClient("node", urls.get(0)), new NodeClient("peer", urls.get(1))),
-                        new WalletClient(urls.get(2)),
+                        Rensa.at(arguments[2]),
                         new ExplorerClient(urls.get(3)))
                 .run();
     }
 
     /** Sends the load, and fails unless every transfer arrives. */
     public void run() {
-        WalletClient.WalletAccount payer = wallet.create("training");
+        RensaWallet payer = wallet.wallets().create(NewWallet.labelled("training"));
         long coin = Amount.ofCoins(1).mon();
-        senders.forEach(sender -> wallet.drip(sender.address(), coin));
-        wallet.drip(payer.address(), coin);
+        senders.forEach(
+                sender -> wallet.faucet(Coins.ofMon(coin), sender.address()).send());
+        wallet.faucet(Coins.ofMon(coin), payer.address()).send();
         // The faucet pays in the order of its requests, so the senders have their coins by then.
         mineUntil(0, payer.address(), coin);
         for (int round = 1; round <= ROUNDS; round++) {
@@ -89,14 +92,14 @@ public final class TrainingLoad {
         }
     }
 
-    private void send(Sender sender, WalletClient.WalletAccount payer) {
+    private void send(Sender sender, RensaWallet payer) {
         for (int i = 0; i < SINGLES_PER_SENDER; i++) {
             nodes.getFirst().submit(TransactionRequest.of(sender.pay(recipient), GENESIS.addressPrefix()));
         }
         nodes.forEach(node -> node.submit(
                 Stream.generate(() -> sender.pay(recipient)).limit(BATCH).toList()));
         for (int i = 0; i < PAYMENTS_PER_SENDER; i++) {
-            wallet.transfer(payer, recipient.address(), 1, 1, UUID.randomUUID().toString());
+            payer.pay(Coins.ofMon(1), recipient.address()).fee(Coins.ofMon(1)).send();
         }
     }
 

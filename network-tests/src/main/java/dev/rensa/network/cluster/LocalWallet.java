@@ -1,6 +1,6 @@
 package dev.rensa.network.cluster;
 
-import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.client.Rensa;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
     private final Path log;
     private final Map<String, String> settings;
     private final URI url;
-    private final WalletClient client;
+    private final Rensa client;
     private volatile @Nullable ServiceProcess process;
 
     /**
@@ -38,7 +38,10 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         this.log = network.directory().resolve(name + ".log");
         this.url = URI.create("http://127.0.0.1:" + ports.getFirst());
         String key = settings.get(ADMIN_KEY_SETTING);
-        this.client = key == null ? new WalletClient(url) : new WalletClient(url, key);
+        // Tests see every failure of the wallet, so the client repeats nothing.
+        Rensa.Builder builder =
+                Rensa.builder(url.toString()).retryTime(Duration.ZERO).timeout(READY_BOUND);
+        this.client = (key == null ? builder : builder.apiKey(key)).build();
         this.settings = new HashMap<>(settings);
         this.settings.put(
                 "rensa.wallet.nodes",
@@ -77,7 +80,7 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         return running().cpuTime();
     }
 
-    public WalletClient client() {
+    public Rensa client() {
         return client;
     }
 

@@ -1,8 +1,11 @@
 package dev.rensa.network.contract;
 
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.view.PaymentState;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.protocol.api.TransactionView;
@@ -32,19 +35,24 @@ final class KnownThings {
 
     /** Makes blocks and a payment; returns by the title of each document what its requests can name. */
     static Map<String, Map<String, List<?>>> make(
-            LocalNetwork network, WalletClient wallet, WalletAccount payer, String passphrase) {
+            LocalNetwork network, Rensa wallet, RensaWallet payer, String passphrase) {
         NodeClient node = network.nodes().getFirst().client();
-        WalletAccount shop = wallet.create("Shop");
+        RensaWallet shop = wallet.wallets().create(NewWallet.labelled("Shop"));
         node.mine(BLOCKS, payer.address());
-        String transfer = wallet.transfer(payer, shop.address(), 1_000, 0, "contract");
+        String transfer = payer.pay(Coins.ofMon(1_000), shop.address())
+                .fee(Coins.ZERO)
+                .idempotencyKey("contract")
+                .send()
+                .id();
         Await.until(
                 "the payment is submitted",
                 SUBMITTED_BOUND,
                 network::summary,
-                () -> wallet.transfer(transfer).isSubmitted());
+                () -> wallet.payments().get(transfer).state() == PaymentState.SUBMITTED);
         node.mine(1);
-        TransactionView mined =
-                node.transaction(wallet.transfer(transfer).transactionId()).orElseThrow();
+        TransactionView mined = node.transaction(
+                        wallet.payments().get(transfer).transactionId().orElseThrow())
+                .orElseThrow();
         String first = node.status().nodeKey();
         String second = network.nodes().getLast().client().status().nodeKey();
         List<String> accounts = List.of(payer.address(), shop.address());
@@ -54,7 +62,7 @@ final class KnownThings {
                 accounts(accounts).with(List.of(mined.id()), "id").values,
                 "Rensa wallet",
                 accounts(accounts)
-                        .with(List.of(payer.wallet()), "id")
+                        .with(List.of(payer.id()), "id")
                         .with(List.of(transfer), "transferId")
                         .with(List.of(passphrase), "former")
                         .with(List.of(WORDS), "mnemonic")

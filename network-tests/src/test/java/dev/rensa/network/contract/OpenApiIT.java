@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
 import dev.rensa.network.cluster.LocalWallet;
@@ -66,7 +67,7 @@ class OpenApiIT {
     private LocalNetwork network;
     private LocalWallet wallet;
     private LocalExplorer explorer;
-    private WalletAccount payer;
+    private RensaWallet payer;
     private List<DescribedService> services;
 
     @BeforeAll
@@ -85,7 +86,7 @@ class OpenApiIT {
                 DescribedService.read("node", network.nodes().getFirst().url(), work),
                 DescribedService.read("wallet", wallet.url(), work),
                 DescribedService.read("explorer", explorer.url(), work));
-        payer = wallet.client().create("Payer");
+        payer = wallet.client().wallets().create(NewWallet.labelled("Payer"));
         JSON.writeValue(
                 work.resolve("known.json").toFile(), KnownThings.make(network, wallet.client(), payer, PASSPHRASE));
     }

@@ -1,8 +1,10 @@
 package dev.rensa.network.fault;
 
-import dev.rensa.cli.rest.RefusedException;
-import dev.rensa.cli.rest.UnansweredException;
-import dev.rensa.cli.rest.WalletClient;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.network.cluster.Await;
 import java.time.Duration;
 import java.util.Collection;
@@ -20,14 +22,12 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Payments implements AutoCloseable {
 
-    private static final int TOO_MANY_REQUESTS = 429;
     private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
     private static final Duration PROGRESS_BOUND = Duration.ofSeconds(60);
 
     /** Requests that are on their way at once: each has a connection. */
     private final Semaphore connections;
 
-    private final WalletClient wallet;
     private final String recipient;
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, String> accepted = new ConcurrentHashMap<>();
@@ -35,17 +35,16 @@ final class Payments implements AutoCloseable {
     private volatile String refused = "none";
     private int asked;
 
-    Payments(WalletClient wallet, String recipient, int connections) {
-        this.wallet = wallet;
+    Payments(String recipient, int connections) {
         this.recipient = recipient;
         this.connections = new Semaphore(connections);
     }
 
     /** Asks for so many payments of each of a wallet's first accounts, all at once. */
-    void ask(String from, int accounts, int count) {
+    void ask(RensaWallet from, int accounts, int count) {
         for (int i = 0; i < count; i++) {
             for (int account = 0; account < accounts; account++) {
-                String key = from + "-" + account + "-" + i;
+                String key = from.id() + "-" + account + "-" + i;
                 int payer = account;
                 clients.execute(() -> pay(from, payer, key));
             }
@@ -85,20 +84,24 @@ final class Payments implements AutoCloseable {
         clients.close();
     }
 
-    private void pay(String from, int account, String key) {
+    private void pay(RensaWallet from, int account, String key) {
         while (running && !accepted.containsKey(key)) {
             connections.acquireUninterruptibly();
             try {
-                accepted.put(key, wallet.transfer(from, account, recipient, 1, key));
-            } catch (UnansweredException e) {
+                accepted.put(
+                        key,
+                        from.pay(Coins.ofMon(1), recipient)
+                                .account(account)
+                                .fee(Coins.ZERO)
+                                .idempotencyKey(key)
+                                .send()
+                                .id());
+            } catch (WalletUnavailableException | UnknownOutcomeException e) {
                 // It was killed: it comes back.
                 LockSupport.parkNanos(PAUSE_NANOS);
-            } catch (RefusedException e) {
-                if (e.status() < 500 && e.status() != TOO_MANY_REQUESTS) {
-                    refused = e.toString();
-                    throw e;
-                }
-                LockSupport.parkNanos(PAUSE_NANOS);
+            } catch (RefusalException e) {
+                refused = e.toString();
+                throw e;
             } finally {
                 connections.release();
             }

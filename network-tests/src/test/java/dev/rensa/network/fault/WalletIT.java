@@ -2,8 +2,10 @@ package dev.rensa.network.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rensa.cli.rest.WalletClient.TransferView;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Payment;
 import dev.rensa.fixture.PostgresServer;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.FundedAccount;
@@ -73,9 +75,9 @@ class WalletIT {
             Payer shared = Payer.make(onServer, 1);
             fund(network, List.of(one, hundred, shared));
 
-            try (Payments calm = payments(onFile, 1);
-                    Payments killed = payments(onFile, 2);
-                    Payments served = payments(onServer, 3)) {
+            try (Payments calm = payments(1);
+                    Payments killed = payments(2);
+                    Payments served = payments(3)) {
                 calm.ask(one.wallet(), 1, AT_ONCE);
                 calm.awaitAllAccepted();
                 killed.ask(hundred.wallet(), ACCOUNTS, EACH);
@@ -83,9 +85,9 @@ class WalletIT {
                 served.ask(shared.wallet(), 1, AT_ONCE);
                 killDatabaseAndWallet(postgres, onServer, served);
 
-                assertFinal(onFile, one, calm);
-                assertFinal(onFile, hundred, killed);
-                assertFinal(onServer, shared, served);
+                assertFinal(one, calm);
+                assertFinal(hundred, killed);
+                assertFinal(shared, served);
                 network.awaitAgreement();
                 assertMinedOnce(network.nodes().getLast(), List.of(calm, killed, served));
             }
@@ -115,17 +117,16 @@ class WalletIT {
     }
 
     /** Everything that was accepted, and nothing else, has become final. */
-    private static void assertFinal(LocalWallet wallet, Payer payer, Payments payments) {
+    private static void assertFinal(Payer payer, Payments payments) {
         Await.until(
                 "all transfers of " + payer.wallet() + " have ended",
                 FINAL_BOUND,
                 Duration.ofSeconds(1),
-                () -> states(wallet.client().transfers(payer.wallet()).values()),
-                () -> wallet.client().transfers(payer.wallet()).values().stream()
-                        .allMatch(TransferView::hasEnded));
-        Map<String, TransferView> ended = wallet.client().transfers(payer.wallet());
-        assertThat(states(ended.values())).isEqualTo("{final=" + payments.asked() + "}");
-        assertThat(ended.keySet()).containsExactlyInAnyOrderElementsOf(payments.accepted());
+                () -> states(payer.sent()),
+                () -> payer.sent().stream().allMatch(payment -> payment.state().hasEnded()));
+        List<Payment> ended = payer.sent();
+        assertThat(states(ended)).isEqualTo("{final=" + payments.asked() + "}");
+        assertThat(ended).extracting(Payment::id).containsExactlyInAnyOrderElementsOf(payments.accepted());
     }
 
     /** As the chain has it, which no service was asked to interpret. */
@@ -170,19 +171,20 @@ class WalletIT {
                         .allMatch(node -> node.client().account(last).balance() == AT_ONCE));
     }
 
-    private Payments payments(LocalWallet wallet, int recipient) {
+    private Payments payments(int recipient) {
         PublicKey key = new FundedAccount(recipient).publicKey();
-        return new Payments(wallet.client(), new Address(genesis.addressPrefix(), key).toString(), CONNECTIONS);
+        return new Payments(new Address(genesis.addressPrefix(), key).toString(), CONNECTIONS);
     }
 
     private PublicKey key(String address) {
         return Address.parse(address, genesis.addressPrefix()).key();
     }
 
-    private static String states(Collection<TransferView> transfers) {
+    private static String states(Collection<Payment> transfers) {
         Map<String, Integer> states = new TreeMap<>();
         transfers.forEach(transfer -> states.merge(
-                transfer.reason().isEmpty() ? transfer.state() : transfer.state() + ": " + transfer.reason(),
+                transfer.state().code()
+                        + transfer.reason().map(reason -> ": " + reason).orElse(""),
                 1,
                 Integer::sum));
         return states.toString();
@@ -196,15 +198,19 @@ class WalletIT {
     }
 
     /** A wallet that pays, and the addresses of its accounts. */
-    private record Payer(String wallet, List<String> addresses) {
+    private record Payer(RensaWallet wallet, List<String> addresses) {
+
+        List<Payment> sent() {
+            return wallet.sent(Where.coins().pageSize(1_000)).all().toList();
+        }
 
         static Payer make(LocalWallet wallet, int accounts) {
-            WalletAccount first = wallet.client().create("payer");
+            RensaWallet first = wallet.client().wallets().create(NewWallet.labelled("payer"));
             List<String> addresses = new ArrayList<>(List.of(first.address()));
             while (addresses.size() < accounts) {
-                addresses.add(wallet.client().addAccount(first.wallet()));
+                addresses.add(first.addAccount());
             }
-            return new Payer(first.wallet(), addresses);
+            return new Payer(first, addresses);
         }
     }
 }

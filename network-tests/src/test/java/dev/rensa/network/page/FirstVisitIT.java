@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
@@ -78,7 +79,7 @@ class FirstVisitIT {
             wallet.start();
             explorer.awaitReady();
             wallet.awaitReady();
-            wallet.client().create("Hanako");
+            wallet.client().wallets().create(NewWallet.labelled("Hanako"));
             NodeClient node = network.nodes().getFirst().client();
             List<Visitor> visitors = arrive(browser, explorer);
 

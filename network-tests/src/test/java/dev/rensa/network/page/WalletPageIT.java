@@ -6,7 +6,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.rensa.cli.rest.NodeClient;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.request.NewWallet;
 import dev.rensa.fixture.InstalledChromium;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -44,14 +45,14 @@ class WalletPageIT {
             wallet.start();
             network.start(2);
             wallet.awaitReady();
-            WalletAccount guest = wallet.client().create("Guest");
+            RensaWallet guest = wallet.client().wallets().create(NewWallet.labelled("Guest"));
             try (InstalledBrowser browser = new InstalledBrowser(wallet.url())) {
                 Page page = browser.page();
                 String address = makeWallet(page);
                 earn(page, network.nodes().getFirst().client(), address);
                 pay(page, guest, network.nodes().getLast().client());
 
-                page.navigate("/#/wallets/" + guest.wallet());
+                page.navigate("/#/wallets/" + guest.id());
                 Locator received = page.locator("[data-part=history] li");
                 assertThat(received).hasCount(1);
                 assertThat(received).containsText("+1.50000000 RNS");
@@ -99,7 +100,7 @@ class WalletPageIT {
     }
 
     /** Sends from the page; a node that the wallet may not have asked mines it. */
-    private static void pay(Page page, WalletAccount guest, NodeClient node) {
+    private static void pay(Page page, RensaWallet guest, NodeClient node) {
         page.getByText("Send", new Page.GetByTextOptions().setExact(true)).click();
         page.getByLabel("Recipient").fill("Guest");
         page.getByLabel("Amount").fill("1.5");
@@ -114,7 +115,7 @@ class WalletPageIT {
                 () -> node.mempool().toString(),
                 () -> node.mempool().pending() == 1);
         String transfer = page.url();
-        page.navigate("/#/wallets/" + guest.wallet());
+        page.navigate("/#/wallets/" + guest.id());
         assertThat(page.locator(".incoming")).hasText("+1.5 RNS on the way");
         assertThat(page.locator("[data-part=history] li")).containsText("from Tea house");
         page.navigate(transfer);

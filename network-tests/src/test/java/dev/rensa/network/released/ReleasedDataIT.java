@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.cli.local.RensaScript;
-import dev.rensa.cli.rest.WalletClient.WalletAccount;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.view.PaymentState;
 import dev.rensa.network.cluster.Await;
 import dev.rensa.network.cluster.LocalExplorer;
 import dev.rensa.network.cluster.LocalNetwork;
@@ -191,17 +193,21 @@ class ReleasedDataIT {
 
     /** The fourth wallet pays the first one, and the validators make it final. */
     private static void payFinally(LocalNode node, LocalWallet wallet, JsonNode wallets) {
-        WalletAccount recipient = account(wallets.get(0));
+        RensaWallet recipient = account(wallet, wallets.get(0));
         long after = wallets.at("/0/balance").asLong() + PAID;
 
-        String transfer =
-                wallet.client().transfer(account(wallets.get(3)), recipient.address(), PAID, 0, "after-the-upgrade");
+        String transfer = account(wallet, wallets.get(3))
+                .pay(Coins.ofMon(PAID), recipient.address())
+                .fee(Coins.ofMon(0))
+                .idempotencyKey("after-the-upgrade")
+                .send()
+                .id();
 
         Await.until(
                 "the payment is final",
                 BOUND,
-                () -> wallet.client().transfer(transfer).toString(),
-                () -> wallet.client().transfer(transfer).state().equals("final")
+                () -> wallet.client().payments().get(transfer).toString(),
+                () -> wallet.client().payments().get(transfer).isFinal()
                         && node.client().account(recipient.address()).balance() == after);
     }
 
@@ -245,15 +251,19 @@ class ReleasedDataIT {
 
     /** The fourth wallet pays the first one. */
     private static void pay(LocalNode node, LocalWallet wallet, JsonNode wallets) {
-        WalletAccount payer = account(wallets.get(3));
-        WalletAccount recipient = account(wallets.get(0));
+        RensaWallet payer = account(wallet, wallets.get(3));
+        RensaWallet recipient = account(wallet, wallets.get(0));
         long before = node.client().account(recipient.address()).balance();
 
-        String transfer = wallet.client().transfer(payer, recipient.address(), PAID, 10_000, "after-the-upgrade");
+        String transfer = payer.pay(Coins.ofMon(PAID), recipient.address())
+                .fee(Coins.ofMon(10_000))
+                .idempotencyKey("after-the-upgrade")
+                .send()
+                .id();
         Await.until(
                 "the payment waits in the mempool",
                 BOUND,
-                () -> wallet.client().transfer(transfer).toString(),
+                () -> wallet.client().payments().get(transfer).toString(),
                 () -> node.client().mempool().pending() == 1);
         node.client().mine(1);
 
@@ -261,12 +271,11 @@ class ReleasedDataIT {
         Await.until(
                 "the wallet sees its payment mined",
                 BOUND,
-                () -> wallet.client().transfer(transfer).toString(),
-                () -> wallet.client().transfer(transfer).state().equals("mined"));
+                () -> wallet.client().payments().get(transfer).toString(),
+                () -> wallet.client().payments().get(transfer).state() == PaymentState.MINED);
     }
 
-    private static WalletAccount account(JsonNode wallet) {
-        return new WalletAccount(
-                wallet.path("id").asText(), wallet.path("address").asText());
+    private static RensaWallet account(LocalWallet service, JsonNode wallet) {
+        return service.client().wallets().get(wallet.path("id").asText());
     }
 }
