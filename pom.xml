@@ -25,7 +25,6 @@
         <module>wallet-service</module>
         <module>explorer-service</module>
         <module>client</module>
-        <module>client-junit</module>
         <module>cli</module>
     </modules>
 
@@ -72,8 +71,10 @@
         <compiler-plugin.version>3.14.1</compiler-plugin.version>
         <dependency-plugin.version>3.9.0</dependency-plugin.version>
         <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
+        <install-plugin.version>3.1.2</install-plugin.version>
         <jar-plugin.version>3.4.2</jar-plugin.version>
         <resources-plugin.version>3.3.1</resources-plugin.version>
+        <source-plugin.version>3.3.1</source-plugin.version>
         <spotless-plugin.version>3.11.0</spotless-plugin.version>
         <surefire-plugin.version>3.5.4</surefire-plugin.version>
 
@@ -433,6 +434,7 @@
             </activation>
             <modules>
                 <module>test-fixtures</module>
+                <module>client-junit</module>
                 <module>network-tests</module>
             </modules>
             <build>
@@ -531,6 +533,34 @@
                                 <phase>verify</phase>
                                 <goals>
                                     <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <!-- ./rensa install: the library and its extension, with their sources for IDEs. -->
+        <profile>
+            <id>install</id>
+            <modules>
+                <module>client-junit</module>
+            </modules>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-install-plugin</artifactId>
+                        <version>${install-plugin.version}</version>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>${source-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
                                 </goals>
                             </execution>
                         </executions>

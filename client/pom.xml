@@ -33,6 +33,22 @@
         </dependency>
     </dependencies>
 
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <archive>
+                        <manifestEntries>
+                            <Automatic-Module-Name>dev.rensa.client</Automatic-Module-Name>
+                        </manifestEntries>
+                    </archive>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+
     <profiles>
         <profile>
             <id>tests</id>
@@ -45,6 +61,12 @@
                 <dependency>
                     <groupId>dev.rensa</groupId>
                     <artifactId>rensa-test-fixtures</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Tests compare the verifier of receipts with that of the services. -->
+                <dependency>
+                    <groupId>dev.rensa</groupId>
+                    <artifactId>rensa-protocol</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

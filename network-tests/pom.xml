@@ -118,6 +118,17 @@
                     <artifactId>rensa-test-fixtures</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <dependency>
+                    <groupId>dev.rensa</groupId>
+                    <artifactId>rensa-client-junit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Runs the tests of the example project. -->
+                <dependency>
+                    <groupId>org.junit.platform</groupId>
+                    <artifactId>junit-platform-launcher</artifactId>
+                    <scope>test</scope>
+                </dependency>
                 <!-- The data of released versions is packed with tar and xz. -->
                 <dependency>
                     <groupId>org.apache.commons</groupId>

@@ -1,0 +1,100 @@
+package dev.rensa.client;
+
+import static dev.rensa.client.ScriptedWallet.answer;
+import static dev.rensa.client.ScriptedWallet.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.event.EventSelection;
+import dev.rensa.client.event.EventSubscription;
+import dev.rensa.client.event.RensaEvent;
+import dev.rensa.client.event.WebhookVerifier;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class EventsTest {
+
+    private static final Duration BOUND = Duration.ofMinutes(1);
+
+    private final ScriptedWallet wallet = new ScriptedWallet();
+    private final Rensa rensa = wallet.client().build();
+
+    @AfterEach
+    void stop() {
+        rensa.close();
+        wallet.close();
+    }
+
+    @Test
+    void shouldResumeAfterTheLastCompleteEventAndReportAGap() {
+        wallet.answers(
+                answer(200, ":heartbeat\nid: 7-1\n\n"),
+                answer(
+                        200,
+                        "id:7-2\r\ndata:{'type':'received.final',\r\ndata:'memo':'連鎖'}\r\n\r\nid: 7-3\ndata: {'type':'cut\n"),
+                problem(503, "too-many-listeners"),
+                answer(200, "id: 7-3\ndata: {'type':'transfer.final'}\n\nevent: gap\nid: 8-1\ndata: {}\n\n"),
+                problem(401, "credentials-refused"));
+
+        try (EventSubscription events = rensa.events(EventSelection.all())) {
+            assertThat(events.next(BOUND).orElseThrow().memo()).isEqualTo("連鎖");
+            assertThat(events.next(BOUND).orElseThrow().type()).isEqualTo("transfer.final");
+            assertThat(events.next(BOUND).orElseThrow().isGap()).isTrue();
+            assertThatThrownBy(() -> events.next(BOUND)).isInstanceOf(RefusalException.class);
+        }
+
+        assertThat(wallet.header("Last-Event-ID")).containsExactly(null, "7-1", "7-2", "7-2", "8-1");
+    }
+
+    @Test
+    void shouldReportAGapAtTheStartAndEndWhenItIsClosed() {
+        wallet.answers(exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("event: gap\nid: 8-1\ndata: {}\n\n".getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+        });
+        EventSubscription events = rensa.events(EventSelection.receivedFinal(), "7-9");
+        Iterator<RensaEvent> all = events.iterator();
+
+        assertThat(events.position()).isNotEqualTo("8-1");
+        assertThat(all.next().isGap()).isTrue();
+        assertThat(events.next(Duration.ofMillis(10))).isEmpty();
+        assertThat(events.position()).isEqualTo("8-1");
+
+        CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(all::hasNext);
+        events.close();
+        assertThat(waiting).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(false);
+        assertThat(wallet.header("Last-Event-ID")).containsExactly("7-9");
+    }
+
+    /** The example of Standard Webhooks. Its body is no event, which is noticed after signature and time. */
+    @Test
+    void shouldAcceptOnlyARecentWebhookWithItsSignature() {
+        Map<String, String> headers = Map.of(
+                "webhook-id", "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                "webhook-timestamp", "1614265330",
+                "webhook-signature", "v1,b2xk v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
+        byte[] body = "{\"test\": 2432232314}".getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> verifierAfter(300).verify(headers::get, body)).hasMessageContaining("no event");
+        assertThatThrownBy(() -> verifierAfter(301).verify(headers::get, body)).hasMessageContaining("five minutes");
+        assertThatThrownBy(() -> verifierAfter(-301).verify(headers::get, body)).hasMessageContaining("five minutes");
+        assertThatThrownBy(() -> verifierAfter(0).verify(name -> null, body)).hasMessageContaining("is missing");
+        assertThatThrownBy(() -> verifierAfter(0).verify(headers::get, new byte[] {'{', '}'}))
+                .hasMessageContaining("signature");
+    }
+
+    private static WebhookVerifier verifierAfter(long seconds) {
+        return WebhookVerifier.of("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")
+                .withClock(Clock.fixed(Instant.ofEpochSecond(1_614_265_330 + seconds), ZoneOffset.UTC));
+    }
+}

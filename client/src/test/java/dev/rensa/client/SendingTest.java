@@ -1,0 +1,237 @@
+package dev.rensa.client;
+
+import static dev.rensa.client.ScriptedWallet.LOST;
+import static dev.rensa.client.ScriptedWallet.answer;
+import static dev.rensa.client.ScriptedWallet.payment;
+import static dev.rensa.client.ScriptedWallet.problem;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.ApprovalPendingException;
+import dev.rensa.client.error.NotFinalException;
+import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.error.PayoutIncompleteException;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.request.PayoutEntry;
+import dev.rensa.client.request.Where;
+import dev.rensa.client.view.AccessKey;
+import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PaymentState;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the library repeats, and what it tells about money when it gives up. */
+class SendingTest {
+
+    private final ScriptedWallet wallet = new ScriptedWallet();
+    private final Rensa rensa = wallet.client().build();
+    private final Rensa impatient = wallet.client().retryTime(Duration.ZERO).build();
+    private final PaymentOrder order = order(rensa);
+
+    @AfterEach
+    void stop() {
+        rensa.close();
+        impatient.close();
+        wallet.close();
+    }
+
+    @Test
+    void shouldRepeatAPaymentWithTheSameKeyAndBody() {
+        wallet.answers(LOST, problem(503, "no-answer-in-time"), problem(503, "busy"), payment("requested"));
+
+        assertThat(order.send().state()).isEqualTo(PaymentState.REQUESTED);
+
+        assertThat(wallet.header("Idempotency-Key")).hasSize(4).containsOnly(order.idempotencyKey());
+        assertThat(wallet.requests)
+                .extracting(ScriptedWallet.Request::body)
+                .containsOnly("{\"address\":\"a\",\"amount\":100000000}");
+        assertThat(wallet.header("Prefer")).containsOnly("handling=strict");
+        assertThat(wallet.header("X-Rensa-Api-Key")).containsOnly(ScriptedWallet.KEY);
+        assertThat(order(rensa).idempotencyKey()).isNotEqualTo(order.idempotencyKey());
+    }
+
+    @Test
+    void shouldNotRepeatACallWithoutAKeyThatMayHaveWorked() {
+        wallet.answers(problem(503, "busy"), LOST, answer(201, "{}"));
+
+        assertThatThrownBy(() -> rensa.wallets().create(NewWallet.labelled("shop")))
+                .isInstanceOf(UnknownOutcomeException.class);
+
+        assertThat(wallet.requests).hasSize(2);
+    }
+
+    @Test
+    void shouldStayInDoubtWhenARepetitionIsRefused() {
+        wallet.answers(LOST, problem(423, "locked"));
+
+        assertThatThrownBy(order::send).isInstanceOfSatisfying(UnknownOutcomeException.class, e -> {
+            assertThat(e.idempotencyKey()).contains(order.idempotencyKey());
+            assertThat(e).hasCauseInstanceOf(RefusalException.class);
+        });
+    }
+
+    @Test
+    void shouldSayThatNothingWasPaidOnlyWhereThatIsCertain() {
+        for (var doubtful : List.of(
+                answer(502, "<html>"), answer(200, "<html>"), answer(200, "{}"), problem(500, "storage-failure"))) {
+            wallet.answers(doubtful);
+            assertThatThrownBy(order(impatient)::send).isInstanceOf(UnknownOutcomeException.class);
+        }
+        wallet.answers(problem(503, "no-node"));
+        assertThatThrownBy(order(impatient)::send).isInstanceOf(WalletUnavailableException.class);
+        wallet.answers(LOST);
+        assertThatThrownBy(impatient::status).isInstanceOf(WalletUnavailableException.class);
+        wallet.close();
+        assertThatThrownBy(order(impatient)::send).isInstanceOf(WalletUnavailableException.class);
+    }
+
+    @Test
+    void shouldGiveUpOnAnAnswerThatStopsInItsBody() {
+        wallet.answers(exchange -> {
+            exchange.sendResponseHeaders(202, 100);
+            exchange.getResponseBody().flush();
+        });
+
+        try (Rensa hasty = wallet.client()
+                .retryTime(Duration.ZERO)
+                .timeout(Duration.ofMillis(100))
+                .build()) {
+            assertThatThrownBy(order(hasty)::send).isInstanceOf(UnknownOutcomeException.class);
+        }
+    }
+
+    @Test
+    void shouldNotReturnBeforeRetryAfter() {
+        wallet.answers(problem(429, "too-many-requests", "Retry-After", "3600"), payment("final"));
+
+        assertThatThrownBy(order::send).isInstanceOf(WalletUnavailableException.class);
+        assertThat(wallet.requests).hasSize(1);
+
+        wallet.answers(problem(429, "too-many-requests", "Retry-After", "1"), payment("final"));
+        order.send();
+        assertThat(wallet.requests.get(1).nanos() - wallet.requests.get(0).nanos())
+                .isGreaterThan(999_000_000);
+    }
+
+    @Test
+    void shouldReportARefusalAtOnce() {
+        wallet.answers(problem(422, "account-frozen"), problem(429, "code-of-tomorrow"), payment("final"));
+
+        assertThatThrownBy(order::sendAndWait).isInstanceOfSatisfying(RefusalException.class, e -> {
+            assertThat(e.reason()).isEqualTo(RefusalReason.ACCOUNT_FROZEN);
+            assertThat(e.detail()).isEqualTo("because");
+            assertThat(e.operation()).hasValue(1);
+        });
+        assertThatThrownBy(order::sendAndWait).isInstanceOfSatisfying(RefusalException.class, e -> {
+            assertThat(e.reason()).isEqualTo(RefusalReason.OTHER);
+            assertThat(e.code()).isEqualTo("code-of-tomorrow");
+        });
+    }
+
+    @Test
+    void shouldWaitThroughUnknownStatesAndOutages() {
+        wallet.answers(payment("submitted"), payment("state-of-tomorrow"), problem(503, "no-node"), payment("final"));
+
+        assertThat(order(impatient).sendAndWait().isFinal()).isTrue();
+
+        assertThat(wallet.header("Prefer")).containsOnly("handling=strict, wait=10");
+        assertThat(wallet.requests.get(3).line()).isEqualTo("GET /transfers/p1");
+    }
+
+    @Test
+    void shouldReturnOnlyAFinalPaymentFromAWait() {
+        wallet.answers(payment("failed"));
+        assertThatThrownBy(order::sendAndWait)
+                .isInstanceOfSatisfying(
+                        PaymentFailedException.class,
+                        e -> assertThat(e.reason()).isEqualTo(RefusalReason.ACCOUNT_FROZEN));
+
+        wallet.answers(payment("mined"));
+        assertThatThrownBy(() -> order.sendAndWait(Duration.ofMillis(50))).isInstanceOf(NotFinalException.class);
+
+        wallet.answers(payment("submitted"), problem(401, "credentials-refused"));
+        assertThatThrownBy(order::sendAndWait)
+                .isInstanceOfSatisfying(
+                        NotFinalException.class,
+                        e -> assertThat(e.payment().id()).isEqualTo("p1"));
+    }
+
+    @Test
+    void shouldNotTakeAPayoutWithAnUnpaidLineForASuccess() {
+        String payout = "{'id':'o1','walletId':'w','lines':3,'states':%s}";
+        wallet.answers(
+                answer(200, "{'id':'w'}"),
+                answer(202, payout.formatted("{'requested':3}")),
+                answer(200, "{'payout':" + payout.formatted("{'final':2,'failed':1}") + "}"));
+        PayoutOrder three = rensa.wallets().get("w").payout(Collections.nCopies(3, PayoutEntry.of(Coins.of(1), "a")));
+
+        assertThatThrownBy(three::sendAndWait)
+                .isInstanceOfSatisfying(
+                        PayoutIncompleteException.class,
+                        e -> assertThat(e.payout().unpaidLines()).isOne());
+        assertThatThrownBy(three.asset("POINT")::send).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void shouldFollowAnApprovalToItsEnd() {
+        wallet.answers(
+                answer(202, "{'id':'a1','requestedBy':'till','state':'awaiting-approval'}"),
+                answer(202, "{'id':'a1','requestedBy':'till','state':'refused'}"),
+                answer(202, "{'id':'a1','requestedBy':'till','state':'approved','transferId':'p1'}"),
+                payment("final"));
+
+        assertThatThrownBy(order::sendAndWait).isInstanceOf(ApprovalPendingException.class);
+        assertThatThrownBy(order::sendAndWait).isInstanceOf(RefusalException.class);
+        assertThat(order.sendAndWait().id()).isEqualTo("p1");
+    }
+
+    @Test
+    void shouldReadPagesOnlyWhenTheyAreReached() {
+        wallet.answers(
+                answer(200, "{'transfers':[{'id':'3'}],'next':'3'}"),
+                answer(200, "{'transfers':[{'id':'2'}],'next':'2'}"));
+
+        assertThat(rensa.payments()
+                        .sent(Where.any().memo("a&b +連"))
+                        .all()
+                        .limit(2)
+                        .map(Payment::id))
+                .containsExactly("3", "2");
+
+        String first = "GET /transfers?asset=all&memo=a%26b%20%2B%E9%80%A3";
+        assertThat(wallet.requests)
+                .extracting(ScriptedWallet.Request::line)
+                .containsExactly(first, first + "&before=3");
+    }
+
+    @Test
+    void shouldKeepSecretsOutOfMessagesAndRedirects() {
+        wallet.answers(answer(201, "{'id':'k','secret':'very-secret'}"), answer(307, "", "Location", "/elsewhere"));
+
+        AccessKey key = rensa.keys().create("till", AccessKey.Role.SPENDER);
+
+        assertThat(key.secret()).contains("very-secret");
+        assertThat(List.of(key, rensa, NewWallet.labelled("a").mnemonic("very-secret"))
+                        .toString())
+                .doesNotContain("very-secret");
+        assertThatThrownBy(rensa::status).isInstanceOf(RefusalException.class);
+        assertThat(wallet.requests).hasSize(2);
+        try (Rensa broken = wallet.client().apiKey("very-secret\nkey").build()) {
+            assertThatThrownBy(broken::status)
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageNotContaining("very-secret");
+        }
+    }
+
+    private static PaymentOrder order(Rensa client) {
+        return client.faucet(Coins.of(1), "a");
+    }
+}
