@@ -74,6 +74,15 @@ class AdminKeyTest {
                         .then(),
                 403,
                 "admin-key-required");
+        expectProblem(
+                given().contentType("application/json")
+                        .body("{\"timeMillis\":1}")
+                        .put("/lab/clock")
+                        .then(),
+                403,
+                "admin-key-required");
+        expectProblem(given().put("/validators/rules/2").then(), 403, "admin-key-required");
+        expectProblem(given().delete("/validators/rules").then(), 403, "admin-key-required");
     }
 
     @Test
