@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -117,16 +118,21 @@ public final class RensaWallet {
      * @throws RefusalException if there is no such asset
      */
     public Quantity balance(String asset) {
-        return holdings().stream()
-                .filter(held -> held.symbol().equals(asset) || held.assetId().equals(asset))
+        return holdings(asset).stream()
                 .map(Held::quantity)
                 .reduce(Quantity::plus)
-                // A mistyped symbol must not look like an empty wallet.
                 .orElseGet(
                         () -> Quantity.of(0, new AssetCatalog(calls).get(asset).symbol()));
     }
 
-    /** Its assets by account, with their lots. */
+    /** What its accounts hold of one asset, with the lots. */
+    public List<Held> holdings(String asset) {
+        return calls.http
+                .json(get("assets").query("asset", Objects.requireNonNull(asset)))
+                .list("assets", Held::new);
+    }
+
+    /** Its assets by account, with their lots. The service cuts off very long lists; ask for one asset then. */
     public List<Held> holdings() {
         return calls.http.json(get("assets")).list("assets", Held::new);
     }
@@ -191,9 +197,9 @@ public final class RensaWallet {
         return PayoutOrder.ofTable(calls, post("payouts"), table, mediaType);
     }
 
-    /** Its payouts, newest first. */
+    /** Its payouts of coins and assets, newest first. */
     public Page<PayoutSummary> payouts() {
-        return calls.page(get("payouts"), JsonObject.EMPTY, "before", "payouts", PayoutSummary::new);
+        return calls.page(get("payouts"), Where.any().parameters(), "before", "payouts", PayoutSummary::new);
     }
 
     /** How far a payout has come. */
@@ -201,7 +207,7 @@ public final class RensaWallet {
         return calls.payout(id(), payoutId, Duration.ZERO);
     }
 
-    /** The payments of a payout in the order of its lines. A payment of an asset holds up to 100 lines. */
+    /** The lines of a payout in their order, each with its state. Up to 100 lines of an asset share an id. */
     public Page<Payment> payoutPayments(String payoutId) {
         HttpCall call = HttpCall.get("wallets", id(), "payouts", payoutId);
         return calls.page(call, JsonObject.EMPTY, "from", "transfers", Payment::new);

@@ -13,6 +13,8 @@ public enum RefusalReason {
     INSUFFICIENT_FUNDS,
     /** An amount has more decimals than its asset. */
     TOO_MANY_DECIMALS,
+    /** The rules of this network have no assets. */
+    NO_ASSETS,
     /** No asset has this symbol or id. */
     UNKNOWN_ASSET,
     /** No wallet has this id. */

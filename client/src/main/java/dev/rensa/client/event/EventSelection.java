@@ -22,7 +22,7 @@ public final class EventSelection {
         return of("transfer", "received", "asset-transfer", "asset-received");
     }
 
-    /** Coins, assets and redemptions that a wallet has received for good. */
+    /** Final received payments: coins, assets, redemptions at a shop, and what an issuer reclaims from a wallet. */
     public static EventSelection receivedFinal() {
         return of("received.final", "asset-received.final");
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An asset to define. Only its validity can be changed later. By default it has no decimals and no cap, never expires,
- * has its days in UTC, and none of the three flags.
+ * has its days in UTC, is transferable, and is neither controllable nor for members only.
  */
 @CheckReturnValue
 public final class NewAsset {
@@ -35,7 +35,7 @@ public final class NewAsset {
                 .with("name", name)
                 .with("decimals", 0)
                 .with("utcOffsetMinutes", 0)
-                .with("transferable", false)
+                .with("transferable", true)
                 .with("membersOnly", false)
                 .with("controllable", false);
         return new NewAsset(definition, null, null);
@@ -56,9 +56,9 @@ public final class NewAsset {
         return new NewAsset(definition, validity, Quantity.of(quantity, definition.text("symbol")));
     }
 
-    /** Lets holders pass it on. */
-    public NewAsset transferable() {
-        return with("transferable", true);
+    /** Keeps holders from passing it on. They can still redeem it. */
+    public NewAsset notTransferable() {
+        return with("transferable", false);
     }
 
     /** Lets only admitted accounts hold it. */

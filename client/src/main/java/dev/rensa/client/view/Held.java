@@ -40,7 +40,7 @@ public record Held(JsonObject json) {
         return Quantity.of(json.text("quantity"), symbol());
     }
 
-    /** The same without what open payments spend. */
+    /** What the account can spend now: without what open payments reserve, and zero while it is frozen. */
     public Quantity available() {
         return Quantity.ofUnits(json.number("available"), json.integer("decimals"), symbol());
     }

@@ -32,6 +32,12 @@ public record OperationDetails(JsonObject json) {
         return json.findText("quantity").map(quantity -> Quantity.of(quantity, symbol()));
     }
 
+    /** What it adds to the wallet's account: negative if it takes, and zero for the shop of a redemption. */
+    public Optional<Quantity> change() {
+        return json.find("change")
+                .map(units -> Quantity.ofUnits(json.number("change"), json.integer("decimals"), symbol()));
+    }
+
     /** Who receives the amount, the shop of a redemption, or the new issuer. */
     public Optional<String> recipient() {
         return json.findText("recipient");
@@ -44,7 +50,7 @@ public record OperationDetails(JsonObject json) {
 
     /** The last day on which the amount can be spent; empty if it never expires, or comes from several lots. */
     public Optional<LocalDate> lastDay() {
-        return json.findText("lastDay").filter(day -> !day.equals("never")).map(LocalDate::parse);
+        return json.findText("lastDay").map(LocalDate::parse);
     }
 
     /** Its memo, which may be empty. */

@@ -79,7 +79,7 @@ public record Payment(JsonObject json) {
         return json.findText("idempotencyKey");
     }
 
-    /** The id of its transaction, once it is signed. The recipient sees the payment under this id. */
+    /** The id of its transaction, once it is signed. */
     public Optional<String> transactionId() {
         return json.findText("transactionId");
     }

@@ -49,8 +49,8 @@ public record PayoutSummary(JsonObject json) {
         return lines() - count(PaymentState::hasEnded);
     }
 
-    /** The coins of all lines; zero for a payout of an asset. */
-    public Coins coins() {
+    /** The coins of all lines and fees together. A payout of an asset has only fees here. */
+    public Coins total() {
         return Coins.ofMon(json.number("total"));
     }
 

@@ -14,9 +14,14 @@ import java.util.Optional;
  */
 public record Received(JsonObject json) {
 
-    /** The id of its transaction; for a reward, the block's hash. */
+    /** Its id. For coins that is the id of the transaction, and for a reward the block's hash. */
     public String id() {
         return json.text("id");
+    }
+
+    /** The id of its transaction; empty for a reward. */
+    public Optional<String> transactionId() {
+        return json.findText("transactionId").or(() -> sender().map(sender -> id()));
     }
 
     /** The wallet that received it. */
@@ -39,7 +44,8 @@ public record Received(JsonObject json) {
         return Coins.ofMon(json.number("amount"));
     }
 
-    /** The operations that concern the recipient, including redemptions at a shop; empty for coins. */
+    /** The operations that concern the account, one for each lot; empty for coins. Check their kind: they include
+     * redemptions at a shop, and what an issuer reclaims from the account. */
     public List<OperationDetails> operations() {
         return json.list("operations", OperationDetails::new);
     }

@@ -141,7 +141,6 @@ class LibraryIT {
                         .decimals(2)
                         .cap("100.5")
                         .offset(TOKYO)
-                        .transferable()
                         .membersOnly()
                         .controllable())
                 .sendAndWait();
@@ -160,7 +159,7 @@ class LibraryIT {
 
         Held held = hanako.holdings().get(0);
         assertThat(held.isFrozen() && held.isMember()).isTrue();
-        assertThat(held.available()).isEqualTo(Quantity.of("11.5", gift));
+        assertThat(held.quantity()).isEqualTo(Quantity.of("11.5", gift));
         assertThat(held.lots()).extracting(Held.Lot::lastDay).containsExactly(Optional.of(lastDay), Optional.empty());
         assertThatThrownBy(hanako.redeem(one, cafe.address())::send)
                 .isInstanceOfSatisfying(RefusalException.class, e -> {
@@ -201,6 +200,7 @@ class LibraryIT {
 
         assertThat(payout.quantity()).contains(Quantity.of(300, bonus));
         assertThat(cafe.payoutPayments(payout.id()).all()).hasSize(1).allMatch(Payment::isFinal);
+        assertThat(cafe.payouts().items()).hasSize(2);
         AssetReport statement = rensa.assets().statement(bonus, first, first.plusDays(3));
         assertThat(statement.expired()).isEqualTo(Quantity.of(180, bonus));
         assertThat(statement.shops()).containsExactly(entry(cafe.address(), Quantity.of(120, bonus)));
@@ -240,7 +240,7 @@ class LibraryIT {
 
             try (EventSubscription resumed = rensa.events(selection, coins.id())) {
                 assertThat(resumed.next(BOUND).orElseThrow().operations())
-                        .extracting(OperationDetails::quantity)
+                        .extracting(OperationDetails::change)
                         .containsExactly(Optional.of(stamp));
             }
             assertThat(coins.coins()).isEqualTo(Coins.of(2));
