@@ -9,7 +9,7 @@ import dev.rensa.explorer.fixture.TestWatch;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class SampleTrafficTest {
 
         assertThat(traffic.info().problem()).isNull();
         assertThat(node.mine(TestNetwork.MINER))
-                .extracting(Transaction::recipient)
+                .extracting(it -> ((CoinTransaction) it).recipient())
                 .containsExactlyInAnyOrder(
                         SampleAccount.BAKERY.publicKey(),
                         SampleAccount.BOOKSHOP.publicKey(),

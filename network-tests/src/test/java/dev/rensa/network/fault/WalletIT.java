@@ -18,6 +18,7 @@ import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,7 +138,7 @@ class WalletIT {
         for (long height = 1; height <= tip; height++) {
             for (Transaction transaction :
                     node.client().rawBlock(Long.toString(height)).transactions()) {
-                paid.merge(transaction.recipient(), 1, Integer::sum);
+                paid.merge(((CoinTransaction) transaction).recipient(), 1, Integer::sum);
                 nonces.computeIfAbsent(transaction.sender(), sender -> new ArrayList<>())
                         .add(transaction.nonce());
             }

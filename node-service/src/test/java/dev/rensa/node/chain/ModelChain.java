@@ -8,6 +8,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import java.nio.ByteBuffer;
@@ -133,7 +134,8 @@ public final class ModelChain {
             accounts.put(
                     transaction.sender(),
                     new Account(sender.balance().minus(transaction.cost()), sender.nextNonce() + 1));
-            credit(accounts, transaction.recipient(), transaction.amount());
+            CoinTransaction coin = (CoinTransaction) transaction;
+            credit(accounts, coin.recipient(), coin.amount());
             reward = reward.plus(transaction.fee());
         }
         credit(accounts, block.header().miner(), reward);

@@ -48,12 +48,10 @@ public final class CoinTransaction extends Transaction {
         return body.nonce();
     }
 
-    @Override // BRIDGE
     public PublicKey recipient() {
         return body.recipient();
     }
 
-    @Override // BRIDGE
     public Amount amount() {
         return body.amount();
     }
@@ -69,12 +67,10 @@ public final class CoinTransaction extends Transaction {
     }
 
     /** Last height at which it may be mined; 0 means always. */
-    @Override // BRIDGE
     public long validUntil() {
         return body.validUntil();
     }
 
-    @Override // BRIDGE
     public String memo() {
         return body.memo();
     }

@@ -131,32 +131,6 @@ public abstract sealed class Transaction permits CoinTransaction, AssetTransacti
     /** Its deadline in words, such as {@code height 120}. */
     public abstract String deadline();
 
-    // BRIDGE: only for code that has not learnt version 2 yet. Use CoinTransaction instead.
-    public TransferBody body1() {
-        return ((CoinTransaction) this).body();
-    }
-
-    public PublicKey recipient() {
-        return body1().recipient();
-    }
-
-    public Amount amount() {
-        return body1().amount();
-    }
-
-    public long validUntil() {
-        return body1().validUntil();
-    }
-
-    public String memo() {
-        return body1().memo();
-    }
-
-    public boolean isExpiredAt(long height) {
-        return validUntil() != 0 && height > validUntil();
-    }
-    // END OF BRIDGE
-
     public final Signature signature() {
         return Signature.of(encoded, encoded.length - Signature.LENGTH);
     }
