@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.confirm.ConfirmBench;
@@ -81,6 +82,7 @@ public final class Bench {
             case 'h' -> LiveBench.run(report, run, options.seconds());
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
+            case 'k' -> new BooksBench(report, options.wallets()).run(run);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

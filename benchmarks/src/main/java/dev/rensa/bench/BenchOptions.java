@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param otherPrograms (f) whether Anvil and bitcoind are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
+ * @param wallets (k) wallets, each with one payment
  * @param markdown file for the table; empty for none
  */
 record BenchOptions(
@@ -45,41 +46,36 @@ record BenchOptions(
         boolean otherPrograms,
         int walletTransfers,
         int holders,
+        int wallets,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghij";
+    static final String ALL_PARTS = "abcdefghijk";
 
     /** Each option that takes a value, with its default. */
-    private static final Map<String, String> USUAL = Map.of(
-            "--networks", "3,1,4q",
-            "--seconds", "60",
-            "--transfers", "1000000",
-            "--accounts", "100000",
-            "--peers", "3",
-            "--nodes", "3,10,50",
-            "--store-blocks", "10000,100000,1000000",
-            "--store-accounts", "10000,100000,1000000",
-            "--holders", "1000000",
-            "--markdown", "");
+    private static final Map<String, String> USUAL = Map.ofEntries(
+            Map.entry("--networks", "3,1,4q"),
+            Map.entry("--seconds", "60"),
+            Map.entry("--transfers", "1000000"),
+            Map.entry("--accounts", "100000"),
+            Map.entry("--peers", "3"),
+            Map.entry("--nodes", "3,10,50"),
+            Map.entry("--store-blocks", "10000,100000,1000000"),
+            Map.entry("--store-accounts", "10000,100000,1000000"),
+            Map.entry("--holders", "1000000"),
+            Map.entry("--wallets", "1000000"),
+            Map.entry("--markdown", ""));
 
     /** Small enough to see in some minutes that everything works. */
-    private static final Map<String, String> QUICK = Map.of(
-            "--seconds",
-            "10",
-            "--transfers",
-            "100000",
-            "--accounts",
-            "10000",
-            "--peers",
-            "2",
-            "--nodes",
-            "3,10",
-            "--store-blocks",
-            "10000",
-            "--store-accounts",
-            "10000",
-            "--holders",
-            "10000");
+    private static final Map<String, String> QUICK = Map.ofEntries(
+            Map.entry("--seconds", "10"),
+            Map.entry("--transfers", "100000"),
+            Map.entry("--accounts", "10000"),
+            Map.entry("--peers", "2"),
+            Map.entry("--nodes", "3,10"),
+            Map.entry("--store-blocks", "10000"),
+            Map.entry("--store-accounts", "10000"),
+            Map.entry("--holders", "10000"),
+            Map.entry("--wallets", "10000"));
 
     /** Parts with their options. */
     static BenchOptions parse(List<String> arguments) {
@@ -119,6 +115,7 @@ record BenchOptions(
                 otherPrograms,
                 quick ? 500 : 30_000,
                 number("--holders", value.apply("--holders")),
+                number("--wallets", value.apply("--wallets")),
                 value.apply("--markdown"));
     }
 
@@ -142,7 +139,7 @@ record BenchOptions(
         }
         if (letters.isEmpty() || !letters.chars().allMatch(letter -> ALL_PARTS.indexOf(letter) >= 0)) {
             throw new IllegalArgumentException(
-                    "bench has no part '" + letters + "'. There are a to j, all and jmh; ./rensa help explains them.");
+                    "bench has no part '" + letters + "'. There are a to k, all and jmh; ./rensa help explains them.");
         }
         return letters;
     }

@@ -12,7 +12,7 @@ class BenchOptionsTest {
     void shouldMeasureEverythingUnlessToldOtherwise() {
         BenchOptions options = BenchOptions.parse(List.of());
 
-        assertThat(options.parts()).isEqualTo("abcdefghij");
+        assertThat(options.parts()).isEqualTo("abcdefghijk");
         assertThat(options.seconds()).isEqualTo(60);
         assertThat(options.markdown()).isEmpty();
     }
