@@ -1,7 +1,7 @@
 package dev.rensa.bench;
 
-import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.asset.AssetBench;
+import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;

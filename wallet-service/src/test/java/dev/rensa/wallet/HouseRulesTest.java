@@ -19,7 +19,7 @@ class HouseRulesTest extends PackageRules {
             Map.entry("received", Set.of("key", "asset")),
             Map.entry("transfer", Set.of("problem", "asset", "key", "node", "received")),
             Map.entry("payment", Set.of("problem", "access", "key", "policy", "node", "transfer")),
-            Map.entry("books", Set.of("problem", "key", "node", "transfer")),
+            Map.entry("books", Set.of("problem", "asset", "received", "key", "node", "transfer")),
             Map.entry("webhook", Set.of("key", "transfer")),
             Map.entry("backup", Set.of("problem", "key")),
             Map.entry(

@@ -10,23 +10,23 @@ import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.network.cluster.TestGenesis;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.genesis.Genesis;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.function.IntFunction;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Objects;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 
 /** (k) Lookups and balances at a date, with a tenth of the wallets and payments and then with all of them. */
 public final class BooksBench {
@@ -41,7 +41,8 @@ public final class BooksBench {
 
     private final Report report;
     private final int wallets;
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Genesis genesis =
             TestGenesis.ofValidators("bench", 1, 1_000, Block.MAX_TRANSACTION_BYTES, List.of(new FundedAccount(0)));
 
@@ -95,7 +96,11 @@ public final class BooksBench {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"label\":\"first\"}")));
         URI balance = wallet.url().resolve(created.replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "/wallets/$1/balance"));
-        Await.until("the books are open", BOUND, () -> get(balance), () -> get(balance).contains("\"amount\""));
+        Await.until(
+                "the books are open",
+                BOUND,
+                () -> get(balance),
+                () -> get(balance).contains("\"amount\""));
     }
 
     private Map<String, Latency> measure(LocalWallet wallet, ShopHistory history, int customers) {
@@ -115,11 +120,18 @@ public final class BooksBench {
     private static Map<String, IntFunction<Call>> calls(ShopHistory history) {
         String shop = "/wallets/" + ShopHistory.walletId(0);
         Map<String, IntFunction<Call>> calls = new LinkedHashMap<>();
-        calls.put("wallet by reference", n -> new Call("/wallets?reference=" + ShopHistory.reference(n), ShopHistory.walletId(n)));
+        calls.put(
+                "wallet by reference",
+                n -> new Call("/wallets?reference=" + ShopHistory.reference(n), ShopHistory.walletId(n)));
         calls.put("transfer by memo", n -> new Call("/transfers?memo=" + ShopHistory.memo(n), ShopHistory.walletId(n)));
-        calls.put("received payment by memo", n -> new Call(shop + "/received?memo=" + ShopHistory.memo(n), "\"" + ShopHistory.memo(n) + "\""));
-        calls.put("balance at a date", n -> new Call(
-                shop + "/balance?at=" + history.dayOf(n), "\"amount\":" + history.balanceAt(history.dayOf(n)) + ","));
+        calls.put(
+                "received payment by memo",
+                n -> new Call(shop + "/received?memo=" + ShopHistory.memo(n), "\"" + ShopHistory.memo(n) + "\""));
+        calls.put(
+                "balance at a date",
+                n -> new Call(
+                        shop + "/balance?at=" + history.dayOf(n),
+                        "\"amount\":" + history.balanceAt(history.dayOf(n)) + ","));
         return calls;
     }
 
@@ -131,7 +143,8 @@ public final class BooksBench {
             String answer = get(wallet.resolve(call.path()));
             millis[i] = (System.nanoTime() - start) / 1e6;
             if (!answer.contains(call.expected())) {
-                throw new IllegalStateException(call.path() + " must contain " + call.expected() + ", but is " + answer);
+                throw new IllegalStateException(
+                        call.path() + " must contain " + call.expected() + ", but is " + answer);
             }
         }
         Arrays.sort(millis);
@@ -144,7 +157,8 @@ public final class BooksBench {
 
     private String send(HttpRequest.Builder request) {
         try {
-            return http.send(request.timeout(BOUND).build(), HttpResponse.BodyHandlers.ofString()).body();
+            return http.send(request.timeout(BOUND).build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -1,17 +1,17 @@
 package dev.rensa.bench.books;
 
-import java.util.List;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.service.database.Sql;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -90,7 +90,8 @@ final class ShopHistory {
             }
             while (customers < total) {
                 int last = Math.min(total, customers + ROWS_PER_COMMIT);
-                List<Integer> next = IntStream.rangeClosed(customers + 1, last).boxed().toList();
+                List<Integer> next =
+                        IntStream.rangeClosed(customers + 1, last).boxed().toList();
                 addWallets(sql, next);
                 addPayments(sql, next);
                 addEntries(sql, next);
@@ -108,34 +109,79 @@ final class ShopHistory {
     }
 
     private void addWallets(Sql sql, List<Integer> numbers) throws SQLException {
-        insert(sql, "wallet", "id, label, reference, created_at", numbers,
+        insert(
+                sql,
+                "wallet",
+                "id, label, reference, created_at",
+                numbers,
                 n -> Sql.values(walletId(n), "Customer " + n, reference(n), timeOf(n)));
         insert(sql, "wallet_secret", "wallet_id, sealed", numbers, n -> Sql.values(walletId(n), "never opened"));
-        insert(sql, "account", "wallet_id, account_index, public_key, created_at, coverage", numbers,
+        insert(
+                sql,
+                "account",
+                "wallet_id, account_index, public_key, created_at, coverage",
+                numbers,
                 n -> Sql.values(walletId(n), 0, hex(key(n)), timeOf(n), 0));
-        insert(sql, "book", "id, account, asset, last_day", numbers,
+        insert(
+                sql,
+                "book",
+                "id, account, asset, last_day",
+                numbers,
                 n -> Sql.values(n, key(n), new byte[0], Day.NEVER.number()));
     }
 
     private void addPayments(Sql sql, List<Integer> numbers) throws SQLException {
-        String both = "network, recipient, amount, state, version, account_index, sender, memo, height, block, updated_at";
+        String both =
+                "network, recipient, amount, state, version, account_index, sender, memo, height, block, updated_at";
         IntFunction<List<Object>> shared = n -> List.of(
-                network, hex(shopKey), PRICE, "final", 5, 0, hex(key(n)), memo(n), heightOf(n), hex(block(n)), timeOf(n));
-        insert(sql, "transfer",
-                both + ", id, wallet_id, kind, fee, valid_until, idempotency_key, request_hash, created_at, nonce", numbers,
-                n -> Sql.values(shared.apply(n), transferId(n), walletId(n), "payment", 0, 0, memo(n), network, timeOf(n), 0));
-        insert(sql, "received_payment", both + ", id, wallet_id, kind, position, block_at", numbers,
-                n -> Sql.values(shared.apply(n), hex(transaction(n)), shop, "payment", n % PAYMENTS_PER_BLOCK, timeOf(n)));
+                network,
+                hex(shopKey),
+                PRICE,
+                "final",
+                5,
+                0,
+                hex(key(n)),
+                memo(n),
+                heightOf(n),
+                hex(block(n)),
+                timeOf(n));
+        insert(
+                sql,
+                "transfer",
+                both + ", id, wallet_id, kind, fee, valid_until, idempotency_key, request_hash, created_at, nonce",
+                numbers,
+                n -> Sql.values(
+                        shared.apply(n), transferId(n), walletId(n), "payment", 0, 0, memo(n), network, timeOf(n), 0));
+        insert(
+                sql,
+                "received_payment",
+                both + ", id, wallet_id, kind, position, block_at",
+                numbers,
+                n -> Sql.values(
+                        shared.apply(n), hex(transaction(n)), shop, "payment", n % PAYMENTS_PER_BLOCK, timeOf(n)));
     }
 
     private void addEntries(Sql sql, List<Integer> numbers) throws SQLException {
-        insert(sql, "book_block", "height, hash, at",
-                numbers.stream().filter(n -> n == 1 || n % PAYMENTS_PER_BLOCK == 0).toList(),
+        insert(
+                sql,
+                "book_block",
+                "height, hash, at",
+                numbers.stream()
+                        .filter(n -> n == 1 || n % PAYMENTS_PER_BLOCK == 0)
+                        .toList(),
                 n -> Sql.values(heightOf(n), block(n), timeOf(n)));
         String columns = "place, book, kind, amount, balance, counterparty, transaction_id, memo";
-        insert(sql, "book_entry", columns, numbers,
+        insert(
+                sql,
+                "book_entry",
+                columns,
+                numbers,
                 n -> Sql.values(placeOf(n), n, PAYMENT, -PRICE, 0, shopKey, transaction(n), memo(n)));
-        insert(sql, "book_entry", columns, numbers,
+        insert(
+                sql,
+                "book_entry",
+                columns,
+                numbers,
                 n -> Sql.values(placeOf(n) + 1, 0, PAYMENT, PRICE, n * PRICE, key(n), transaction(n), memo(n)));
     }
 
@@ -154,7 +200,7 @@ final class ShopHistory {
     }
 
     private long timeOf(int customer) {
-        long firstOfBlock = customer - customer % PAYMENTS_PER_BLOCK;
+        long firstOfBlock = (long) customer - customer % PAYMENTS_PER_BLOCK;
         return FIRST_DAY.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli() + firstOfBlock * (YEAR_MILLIS / size);
     }
 

@@ -67,9 +67,7 @@ public final class Sql {
     /** Like {@link #update}, but PostgreSQL plans the statement each time instead of storing a plan. */
     public int updateWithFreshPlan(String sql, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            if (statement.isWrapperFor(PGStatement.class)) {
-                statement.unwrap(PGStatement.class).setPrepareThreshold(0);
-            }
+            planAfresh(statement);
             bind(statement, count(sql), values(parameters));
             return statement.executeUpdate();
         }
@@ -94,6 +92,18 @@ public final class Sql {
     public <T> List<T> query(String sql, RowMapper<T> mapper, @Nullable Object... parameters) throws SQLException {
         List<T> result = new ArrayList<>();
         read(sql, 0, row -> result.add(mapper.map(row)), parameters);
+        return result;
+    }
+
+    /** Like {@link #query}, but PostgreSQL plans the statement each time instead of storing a plan. */
+    public <T> List<T> queryWithFreshPlan(String sql, RowMapper<T> mapper, @Nullable Object... parameters)
+            throws SQLException {
+        List<T> result = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            planAfresh(statement);
+            bind(statement, count(sql), values(parameters));
+            handle(statement, row -> result.add(mapper.map(row)));
+        }
         return result;
     }
 
@@ -160,11 +170,21 @@ public final class Sql {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, count(sql), values(parameters));
             statement.setFetchSize(fetchSize);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    handler.handle(rows);
-                }
+            handle(statement, handler);
+        }
+    }
+
+    private static void handle(PreparedStatement query, RowHandler handler) throws SQLException {
+        try (ResultSet rows = query.executeQuery()) {
+            while (rows.next()) {
+                handler.handle(rows);
             }
+        }
+    }
+
+    private static void planAfresh(PreparedStatement statement) throws SQLException {
+        if (statement.isWrapperFor(PGStatement.class)) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
     }
 

@@ -1,9 +1,16 @@
 package dev.rensa.wallet.api;
 
-import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.service.http.ProblemException;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.api.books.BookInputs;
+import dev.rensa.wallet.api.books.BookInputs.ByCounterparty;
+import dev.rensa.wallet.api.books.BookInputs.ByMemo;
+import dev.rensa.wallet.api.books.BookInputs.PeriodFrom;
+import dev.rensa.wallet.api.books.BookInputs.PeriodTo;
+import dev.rensa.wallet.api.books.BookInputs.PeriodZone;
+import dev.rensa.wallet.api.books.ListQuery;
+import dev.rensa.wallet.api.books.PaymentPages;
+import dev.rensa.wallet.api.request.AssetLookup.ListedAssets;
 import dev.rensa.wallet.api.request.WalletInputs.AccountIndex;
 import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
@@ -11,13 +18,10 @@ import dev.rensa.wallet.api.request.WalletLookup;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.ReceivedViews;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.node.Nodes;
-import dev.rensa.wallet.problem.WalletProblem;
-import dev.rensa.wallet.received.ReceivedPayment;
-import dev.rensa.wallet.received.ReceivedStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -40,14 +44,12 @@ import org.jspecify.annotations.Nullable;
 public class ReceivedResource {
 
     private final WalletLookup lookup;
-    private final Nodes nodes;
-    private final ReceivedStore store;
+    private final PaymentPages pages;
     private final Presenter presenter;
 
-    ReceivedResource(WalletLookup lookup, Nodes nodes, ReceivedStore store, Presenter presenter) {
+    ReceivedResource(WalletLookup lookup, PaymentPages pages, Presenter presenter) {
         this.lookup = lookup;
-        this.nodes = nodes;
-        this.store = store;
+        this.pages = pages;
         this.presenter = presenter;
     }
 
@@ -64,16 +66,20 @@ public class ReceivedResource {
             @PathParam("id") String id,
             @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("before") @PageCursor @Nullable String before,
-            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit) {
+            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
+            @QueryParam("asset") @ListedAssets @Nullable String asset,
+            @QueryParam("memo") @ByMemo @Nullable String memo,
+            @QueryParam("state") @Pattern(regexp = BookInputs.RECEIVED_STATES) @Nullable String state,
+            @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
+            @QueryParam("from") @PeriodFrom @Nullable String from,
+            @QueryParam("to") @PeriodTo @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone) {
+        ListQuery query =
+                new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
         Wallet wallet = lookup.wallet(id);
         PublicKey key =
                 account == null ? null : WalletLookup.account(wallet, account).key();
-        BlockHash network = nodes.requireNetwork().hash();
-        List<ReceivedPayment> page =
-                store.list(network, wallet.id(), key, before == null ? null : find(network, wallet, before), limit);
-        return new ReceivedViews.ReceivedPage(
-                page.stream().map(presenter::received).toList(),
-                page.size() < limit ? null : page.getLast().id().toHex());
+        return pages.received(List.of(wallet.id().value()), key, query);
     }
 
     @GET
@@ -85,20 +91,6 @@ public class ReceivedResource {
     public ReceivedViews.ReceivedView getReceived(
             @PathParam("id") String id, @PathParam("paymentId") String paymentId) {
         Wallet wallet = lookup.wallet(id);
-        return presenter.received(find(nodes.requireNetwork().hash(), wallet, paymentId));
-    }
-
-    private ReceivedPayment find(BlockHash network, Wallet wallet, String id) {
-        try {
-            return store.find(network, wallet.id(), Hash.fromHex(id)).orElseThrow(ReceivedResource::unknown);
-        } catch (IllegalArgumentException e) {
-            throw unknown();
-        }
-    }
-
-    private static ProblemException unknown() {
-        return new ProblemException(
-                WalletProblem.UNKNOWN_PAYMENT,
-                "this wallet has received no payment with this id: see GET /wallets/{id}/received");
+        return presenter.received(pages.findReceived(List.of(wallet.id().value()), paymentId));
     }
 }

@@ -42,8 +42,10 @@ class ScopeGuard {
             "GET /events",
             "GET /fees",
             "GET /genesis",
+            "GET /received",
             "GET /received/search",
             "GET /status",
+            "GET /transfers",
             "GET /vault",
             "GET /wallets",
             "POST /workbooks/payouts");

@@ -2,7 +2,22 @@ package dev.rensa.wallet.api;
 
 import dev.rensa.protocol.receipt.ReceiptDocument;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.books.BookInputs;
+import dev.rensa.wallet.api.books.BookInputs.ByCounterparty;
+import dev.rensa.wallet.api.books.BookInputs.ByMemo;
+import dev.rensa.wallet.api.books.BookInputs.ByRequestKey;
+import dev.rensa.wallet.api.books.BookInputs.PeriodFrom;
+import dev.rensa.wallet.api.books.BookInputs.PeriodTo;
+import dev.rensa.wallet.api.books.BookInputs.PeriodZone;
+import dev.rensa.wallet.api.books.BookInputs.WithPayouts;
+import dev.rensa.wallet.api.books.ListQuery;
+import dev.rensa.wallet.api.books.PaymentPages;
+import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.AssetLookup.ListedAssets;
+import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
+import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.node.Assets;
@@ -14,14 +29,18 @@ import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Pattern;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** Transfers of all wallets. */
 @Path("/transfers")
@@ -34,11 +53,37 @@ public class TransferResource {
     private final Presenter presenter;
 
     private final Assets assets;
+    private final PaymentPages pages;
+    private final Caller caller;
 
-    public TransferResource(TransferStore store, Presenter presenter, Assets assets) {
+    public TransferResource(
+            TransferStore store, Presenter presenter, Assets assets, PaymentPages pages, Caller caller) {
+        this.pages = pages;
+        this.caller = caller;
         this.assets = assets;
         this.store = store;
         this.presenter = presenter;
+    }
+
+    @GET
+    @Compressed
+    @RolesAllowed("reader")
+    @Operation(summary = "Lists the transfers of all wallets on the current network, newest first")
+    public Views.TransferPage listAllTransfers(
+            @QueryParam("before") @PageCursor @Nullable String before,
+            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
+            @QueryParam("asset") @ListedAssets @Nullable String asset,
+            @QueryParam("memo") @ByMemo @Nullable String memo,
+            @QueryParam("state") @Pattern(regexp = BookInputs.TRANSFER_STATES) @Nullable String state,
+            @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
+            @QueryParam("from") @PeriodFrom @Nullable String from,
+            @QueryParam("to") @PeriodTo @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
+            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts) {
+        ListQuery query =
+                new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
+        return pages.transfers(caller.scope().sorted(), query, idempotencyKey, payouts);
     }
 
     @GET

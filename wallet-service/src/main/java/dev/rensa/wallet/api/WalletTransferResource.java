@@ -1,6 +1,18 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.api.books.BookInputs;
+import dev.rensa.wallet.api.books.BookInputs.ByCounterparty;
+import dev.rensa.wallet.api.books.BookInputs.ByMemo;
+import dev.rensa.wallet.api.books.BookInputs.ByRequestKey;
+import dev.rensa.wallet.api.books.BookInputs.PeriodFrom;
+import dev.rensa.wallet.api.books.BookInputs.PeriodTo;
+import dev.rensa.wallet.api.books.BookInputs.PeriodZone;
+import dev.rensa.wallet.api.books.BookInputs.WithPayouts;
+import dev.rensa.wallet.api.books.ListQuery;
+import dev.rensa.wallet.api.books.PaymentPages;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.AssetLookup.ListedAssets;
 import dev.rensa.wallet.api.request.PaymentReader;
 import dev.rensa.wallet.api.request.RequestBodies;
 import dev.rensa.wallet.api.request.RequestReader;
@@ -13,7 +25,6 @@ import dev.rensa.wallet.api.view.PolicyViews;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
-import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferEditor;
 import dev.rensa.wallet.payment.TransferSubmitter;
@@ -21,12 +32,12 @@ import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
-import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -61,7 +72,7 @@ public class WalletTransferResource {
     private final TransferEditor editor;
     private final WalletLookup lookup;
     private final PaymentReader reader;
-    private final Nodes nodes;
+    private final PaymentPages pages;
     private final TransferStore store;
     private final Presenter presenter;
     private final Caller caller;
@@ -71,7 +82,7 @@ public class WalletTransferResource {
             TransferEditor editor,
             WalletLookup lookup,
             PaymentReader reader,
-            Nodes nodes,
+            PaymentPages pages,
             TransferStore store,
             Presenter presenter,
             Caller caller) {
@@ -79,7 +90,7 @@ public class WalletTransferResource {
         this.editor = editor;
         this.lookup = lookup;
         this.reader = reader;
-        this.nodes = nodes;
+        this.pages = pages;
         this.store = store;
         this.presenter = presenter;
         this.caller = caller;
@@ -122,15 +133,19 @@ public class WalletTransferResource {
     public Views.TransferPage listTransfers(
             @PathParam("id") String id,
             @QueryParam("before") @PageCursor @Nullable String before,
-            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit) {
-        Wallet wallet = lookup.wallet(id);
-        List<Transfer> page = store.list(
-                nodes.requireNetwork().hash(), wallet.id(), before == null ? null : new TransferId(before), limit);
-        return new Views.TransferPage(
-                page.stream()
-                        .map(transfer -> presenter.transfer(transfer, null))
-                        .toList(),
-                page.size() < limit ? null : page.getLast().id().value());
+            @QueryParam("limit") @DefaultValue("50") @PageLimit int limit,
+            @QueryParam("asset") @ListedAssets @Nullable String asset,
+            @QueryParam("memo") @ByMemo @Nullable String memo,
+            @QueryParam("state") @Pattern(regexp = BookInputs.TRANSFER_STATES) @Nullable String state,
+            @QueryParam("counterparty") @ByCounterparty @Nullable String counterparty,
+            @QueryParam("from") @PeriodFrom @Nullable String from,
+            @QueryParam("to") @PeriodTo @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("idempotencyKey") @ByRequestKey @Nullable String idempotencyKey,
+            @QueryParam("payouts") @DefaultValue("true") @WithPayouts boolean payouts) {
+        ListQuery query =
+                new ListQuery(asset, memo, state, counterparty, BookPeriod.parse(from, to, zone), before, limit);
+        return pages.transfers(List.of(lookup.wallet(id).id().value()), query, idempotencyKey, payouts);
     }
 
     @GET

@@ -2,9 +2,7 @@ package dev.rensa.wallet.books;
 
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
-import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
-import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.genesis.Genesis;
@@ -157,8 +155,7 @@ public final class Bookkeeper {
         if (accounts.isEmpty()) {
             return false;
         }
-        StatusView.LedgerView ledger = chain.status().ledger();
-        boolean hasAssets = ledger != null && ledger.rules() >= RulesVersion.ASSETS;
+        boolean hasAssets = chain.hasAssets();
         Map<Boolean, List<PublicKey>> unused = accounts.stream()
                 .collect(Collectors.partitioningBy(
                         account -> isUnused(network, chain, account, hasAssets, progress.tip()),

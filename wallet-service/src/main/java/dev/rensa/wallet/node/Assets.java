@@ -64,7 +64,7 @@ public final class Assets {
                 || hasAssets(nodes.ask(Node::status).ledger());
     }
 
-    private static boolean hasAssets(StatusView.@Nullable LedgerView ledger) {
+    static boolean hasAssets(StatusView.@Nullable LedgerView ledger) {
         return ledger != null && ledger.rules() >= RulesVersion.ASSETS;
     }
 

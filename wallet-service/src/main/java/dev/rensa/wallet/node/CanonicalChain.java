@@ -8,7 +8,6 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
-import dev.rensa.service.node.RemoteAssets;
 import dev.rensa.wallet.node.Node.BlockPosition;
 import java.util.List;
 import java.util.Optional;
@@ -50,10 +49,15 @@ public final class CanonicalChain {
         return best.account(address);
     }
 
+    /** Whether the rules at the tip have assets. */
+    public boolean hasAssets() {
+        return Assets.hasAssets(best.status().ledger());
+    }
+
     /** Whether an account has lots of any asset, also expired ones. */
     public boolean hasLots(String address) {
         try {
-            return !((RemoteAssets) best).lots(address, null, null, 1).lots().isEmpty();
+            return !best.lots(address, null, null, 1).lots().isEmpty();
         } catch (NodeRefusalException e) {
             throw new NodeUnavailableException("node " + best.url() + " does not list lots: " + e.getMessage(), e);
         }

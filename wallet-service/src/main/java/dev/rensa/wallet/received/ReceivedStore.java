@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads received payments, which are written together with their blocks. Thread-safe. Every method throws
@@ -26,20 +25,6 @@ public interface ReceivedStore {
      * @param keys at most {@link #MAX_KEYS}
      */
     Map<PublicKey, Account> owners(Collection<PublicKey> keys);
-
-    /**
-     * A page of what a wallet received on a network, highest block first; what is of a former chain comes last.
-     *
-     * @param account of this account alone, when given
-     * @param before the last payment of the previous page, if any
-     * @param limit 1 to 1,000
-     */
-    List<ReceivedPayment> list(
-            BlockHash network,
-            WalletId wallet,
-            @Nullable PublicKey account,
-            @Nullable ReceivedPayment before,
-            int limit);
 
     /** The search through older blocks that is under way, if one is. */
     Optional<SearchProgress> search(BlockHash network);

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Reads received payments. {@link IncomeWriter} writes them. */
 @Singleton
@@ -40,31 +39,6 @@ public final class JdbcReceivedStore implements ReceivedStore {
                         keys.stream().map(PublicKey::toHex).toList())
                 .stream()
                 .collect(Collectors.toMap(Account::key, Function.identity()));
-    }
-
-    @Override
-    public List<ReceivedPayment> list(
-            BlockHash network,
-            WalletId wallet,
-            @Nullable PublicKey account,
-            @Nullable ReceivedPayment before,
-            int limit) {
-        String owner = account == null ? "wallet_id" : "recipient";
-        String older = before == null ? "" : " AND (chain, height, position, id) < (?, ?, ?, ?)";
-        return database.query(
-                SELECT + " WHERE network = ? AND " + owner + " = ? AND operations IS NULL" + older
-                        + " ORDER BY chain DESC, height DESC, position DESC, id DESC LIMIT ?",
-                ReceivedRows::read,
-                network.toHex(),
-                account == null ? wallet.value() : account.toHex(),
-                before == null
-                        ? List.of()
-                        : List.of(
-                                before.chain(),
-                                before.height(),
-                                before.position(),
-                                before.id().toHex()),
-                limit);
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Transfers, their audit log, and the blocks that were followed. */
 @Singleton
@@ -187,16 +186,6 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
         return withFormer(" WHERE network = ? AND state = 'final' AND height > ? ORDER BY id", network.toHex(), height);
-    }
-
-    @Override
-    public List<Transfer> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit) {
-        return select(
-                " WHERE network = ? AND wallet_id = ? AND operations IS NULL AND id < ? ORDER BY id DESC LIMIT ?",
-                network.toHex(),
-                wallet.value(),
-                before == null ? TransferRows.ABOVE_ALL_IDS : before.value(),
-                limit);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rensa.wallet.store;
 import dev.rensa.service.database.Database;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.store.search.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,11 +95,8 @@ final class WalletSearch {
     }
 
     private List<Wallet> select(Conditions where, String order, int limit, int offset) {
-        return database.query(
-                JdbcWalletStore.SELECT + where.where() + " ORDER BY " + order + " LIMIT ? OFFSET ?",
-                JdbcWalletStore::read,
-                where.parameters(),
-                limit,
-                offset);
+        String select = JdbcWalletStore.SELECT + where.where() + " ORDER BY " + order + " LIMIT ? OFFSET ?";
+        return database.snapshot(
+                sql -> sql.queryWithFreshPlan(select, JdbcWalletStore::read, where.parameters(), limit, offset));
     }
 }

@@ -10,6 +10,12 @@ import java.util.HexFormat;
  */
 public record TransferId(String value) implements Comparable<TransferId> {
 
+    /** Ids that were generated from this time on are not below the result, and earlier ones are. */
+    public static TransferId lowestAt(long timeMillis) {
+        long millis = Math.clamp(timeMillis, 0, Long.MAX_VALUE >> Source.COUNTER_BITS);
+        return new TransferId(HexFormat.of().toHexDigits(millis << Source.COUNTER_BITS) + "0".repeat(16));
+    }
+
     @Override
     public int compareTo(TransferId other) {
         return value.compareTo(other.value);

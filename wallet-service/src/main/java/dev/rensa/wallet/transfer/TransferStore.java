@@ -10,7 +10,6 @@ import dev.rensa.wallet.received.SearchProgress;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores transfers. Writes are atomic, and durable on return. They throw {@link LostLeaseException} if the replica's
@@ -96,14 +95,6 @@ public interface TransferStore {
 
     /** Final transfers whose block is above a height. */
     List<Transfer> finalAbove(BlockHash network, long height);
-
-    /**
-     * A page of a wallet's transfers on a network, newest first.
-     *
-     * @param before only older ones than this, when given
-     * @param limit 1 to 1,000
-     */
-    List<Transfer> list(BlockHash network, WalletId wallet, @Nullable TransferId before, int limit);
 
     /** The audit log of a transfer, oldest first. */
     List<TransferEvent> history(TransferId id);

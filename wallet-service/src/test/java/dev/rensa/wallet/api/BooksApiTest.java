@@ -76,7 +76,7 @@ class BooksApiTest {
     }
 
     @Test
-    void shouldAnswerForAPeriodAsJsonAndAsATable() {
+    void shouldFindAPaymentAndStateItsPeriod() {
         String id = WalletSteps.wallet("books");
         WalletSteps.fund(id, chain);
         long funded = chain.height();
@@ -89,6 +89,16 @@ class BooksApiTest {
                 chain.block(funded + 1).orElseThrow().header().timestampMillis());
         String wallet = "/wallets/" + id;
 
+        for (String list : List.of(wallet + "/transfers", "/transfers")) {
+            given().queryParam("memo", "=珈琲")
+                    .get(list + "?state=final&payouts=false&from=2020-01&counterparty=" + RECIPIENT)
+                    .then()
+                    .body("transfers.walletId", contains(id));
+            when().get(list + "?to=2020-01").then().body("transfers.size()", equalTo(0));
+            when().get(list + "?state=lost").then().statusCode(400);
+        }
+        when().get(wallet + "/received?asset=all&state=final").then().body("received.coins", contains("10"));
+        when().get("/received?memo=nobody wrote this").then().body("received.size()", equalTo(0));
         when().get(wallet + "/balance?at=" + start)
                 .then()
                 .body("quantity", equalTo("10"))

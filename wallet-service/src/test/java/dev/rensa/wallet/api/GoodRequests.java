@@ -128,6 +128,8 @@ final class GoodRequests {
         String payment = JSON.readTree(client.send(list, null).body())
                 .at("/received/0/id")
                 .asText("none");
+        good("GET /received", Map.of(), null);
+        good("GET /transfers", Map.of(), null);
         good("GET /wallets/{id}/balance", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement.csv", Map.of("id", wallet), null);

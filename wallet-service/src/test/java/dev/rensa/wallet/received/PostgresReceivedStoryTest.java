@@ -9,7 +9,6 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcTransferFeed;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.TransferFeed;
@@ -47,13 +46,13 @@ class PostgresReceivedStoryTest extends ReceivedStoryTest {
             reader.round();
             pay(writer, chain, faucet, 2);
             reader.round();
-            assertThat(amounts(reader, chain, wallet)).containsExactly(1L);
+            assertThat(amounts(reader, wallet)).containsExactly(1L);
 
             writer.close();
             pay(reader, chain, faucet, 3);
-            reader.runUntil(() -> amounts(reader, chain, wallet).size() == 3);
+            reader.runUntil(() -> amounts(reader, wallet).size() == 3);
 
-            assertThat(amounts(reader, chain, wallet)).containsExactly(3L, 2L, 1L);
+            assertThat(amounts(reader, wallet)).containsExactly(3L, 2L, 1L);
             assertThat(new JdbcTransferFeed(reader.database())
                             .after(0, new TransferFeed.Filter(wallet, null, NoticeType.named("received.mined")), 100)
                             .notices())
@@ -67,10 +66,9 @@ class PostgresReceivedStoryTest extends ReceivedStoryTest {
         chain.mine();
     }
 
-    private static List<Long> amounts(WalletBench bench, FakeChain chain, WalletId wallet) {
-        return new JdbcReceivedStore(bench.database())
-                .list(chain.network(), wallet, null, null, 100).stream()
-                        .map(each -> each.amount().mon())
-                        .toList();
+    private static List<Long> amounts(WalletBench bench, WalletId wallet) {
+        return bench.received(wallet, null, null, 100).stream()
+                .map(each -> each.amount().mon())
+                .toList();
     }
 }

@@ -106,7 +106,7 @@ class ReceivedStoryTest {
         assertThat(received(shop.wallet()))
                 .extracting(each -> each.amount().mon())
                 .containsExactly(3L, 1L);
-        assertThat(store().list(chain.network(), shop.wallet(), second.key(), null, 10))
+        assertThat(bench.received(shop.wallet(), second.key(), null, 10))
                 .extracting(each -> each.amount().mon())
                 .containsExactly(3L);
         assertThat(received(watching)).extracting(each -> each.amount().mon()).containsExactly(2L);
@@ -218,7 +218,7 @@ class ReceivedStoryTest {
         List<Long> seen = new ArrayList<>();
         ReceivedPayment last = null;
         do {
-            List<ReceivedPayment> page = store().list(chain.network(), shop.wallet(), null, last, 2);
+            List<ReceivedPayment> page = bench.received(shop.wallet(), null, last, 2);
             page.forEach(each -> seen.add(each.amount().mon()));
             last = page.isEmpty() ? null : page.getLast();
         } while (last != null);
@@ -269,7 +269,7 @@ class ReceivedStoryTest {
             other.round();
             other.lookUntil(() -> store.search(chain.network()).isEmpty());
 
-            assertThat(store.list(chain.network(), watching, null, null, 10))
+            assertThat(other.received(watching, null, null, 10))
                     .extracting(ReceivedPayment::memo)
                     .containsExactly("before there was a wallet");
         }
@@ -327,7 +327,7 @@ class ReceivedStoryTest {
     }
 
     private List<ReceivedPayment> received(WalletId wallet) {
-        return store().list(chain.network(), wallet, null, null, 100);
+        return bench.received(wallet, null, null, 100);
     }
 
     private List<ReceivedState> states(WalletId wallet) {

@@ -87,8 +87,7 @@ class ApprovedTransferTest {
                 .isInstanceOfSatisfying(
                         TransferRefusedException.class,
                         refused -> assertThat(refused.problem()).isEqualTo(WalletProblem.DECIDED));
-        assertThat(bench.store().list(chain.network(), faucet.wallet(), null, 10))
-                .isEmpty();
+        assertThat(bench.transfers(faucet.wallet())).isEmpty();
     }
 
     private Acceptance accept(String key) {

@@ -15,7 +15,6 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.store.JdbcPayoutStore;
-import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
@@ -146,13 +145,9 @@ class FormerChainTest {
         payTill(3);
 
         assertThat(received(till)).containsExactly(3L, 2L, 1L);
-        JdbcReceivedStore store = new JdbcReceivedStore(bench.database());
-        ReceivedPayment newest =
-                store.list(chain.network(), till, null, null, 1).getFirst();
+        ReceivedPayment newest = bench.received(till, null, null, 1).getFirst();
         assertThat(newest.isOfFormerChain()).isFalse();
-        assertThat(store.list(chain.network(), till, null, newest, 10))
-                .hasSize(2)
-                .allMatch(ReceivedPayment::isOfFormerChain);
+        assertThat(bench.received(till, null, newest, 10)).hasSize(2).allMatch(ReceivedPayment::isOfFormerChain);
     }
 
     @Test
@@ -204,9 +199,8 @@ class FormerChainTest {
     }
 
     private List<Long> received(WalletId wallet) {
-        return new JdbcReceivedStore(bench.database())
-                .list(chain.network(), wallet, null, null, 10).stream()
-                        .map(payment -> payment.amount().mon())
-                        .toList();
+        return bench.received(wallet, null, null, 10).stream()
+                .map(payment -> payment.amount().mon())
+                .toList();
     }
 }

@@ -105,7 +105,7 @@ class KillTest {
 
         try (WalletBench survivor = new WalletBench(database, directory, chain, nodes)) {
             Account faucet = survivor.faucet();
-            assertThat(survivor.store().list(chain.network(), faucet.wallet(), null, 10))
+            assertThat(survivor.transfers(faucet.wallet()))
                     .extracting(Transfer::state)
                     .containsOnly(TransferState.REQUESTED);
             Payouts.Accepted again = WriterReplies.await(survivor.payAll(faucet, lines, "payday"));

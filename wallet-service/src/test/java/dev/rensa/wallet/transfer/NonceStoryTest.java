@@ -300,7 +300,7 @@ class NonceStoryTest {
         assertThat(bench.engine().writer().outcomeCounts().count(OutcomeCounts.Ending.EXPIRED))
                 .isEqualTo(1);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(7);
-        assertThat(bench.store().list(chain.network(), faucet.wallet(), null, 10))
+        assertThat(bench.transfers(faucet.wallet()))
                 .extracting(each -> each.request().kind())
                 .contains(Transfer.GAP_FILLER);
     }

@@ -183,9 +183,7 @@ class SeededFaultsTest {
     }
 
     private Stream<Transfer> transfers() {
-        return Stream.concat(
-                wallet.store().list(chain.network(), payer.wallet(), null, 1000).stream(),
-                twin.store().list(chain.network(), twinPayer.wallet(), null, 1000).stream());
+        return Stream.concat(wallet.transfers(payer.wallet()).stream(), twin.transfers(twinPayer.wallet()).stream());
     }
 
     private void start(TestDatabase database) {

@@ -3,6 +3,11 @@ package dev.rensa.wallet.api.books;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.api.books.BookInputs.OneAsset;
+import dev.rensa.wallet.api.books.BookInputs.PeriodFrom;
+import dev.rensa.wallet.api.books.BookInputs.PeriodTo;
+import dev.rensa.wallet.api.books.BookInputs.PeriodZone;
+import dev.rensa.wallet.api.request.AssetLookup;
 import dev.rensa.wallet.api.request.WalletInputs.AccountIndex;
 import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
@@ -51,7 +56,6 @@ public class BookResource {
 
     private static final String NOT_FOUND = "unknown-wallet, unknown-account or unknown-asset";
     private static final String NOT_YET = "books-behind, history-missing or no-node";
-    private static final String ASSET = "Symbol or id of an asset. Default: coins";
 
     /** A request waits this long for the tracker, which reads new blocks once per second. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -60,12 +64,12 @@ public class BookResource {
     private static final int CSV_PAGE = 2_000;
 
     private final WalletLookup lookup;
-    private final AssetNames assets;
+    private final AssetLookup assets;
     private final Books books;
     private final Nodes nodes;
     private final Presenter presenter;
 
-    BookResource(WalletLookup lookup, AssetNames assets, Books books, Nodes nodes, Presenter presenter) {
+    BookResource(WalletLookup lookup, AssetLookup assets, Books books, Nodes nodes, Presenter presenter) {
         this.lookup = lookup;
         this.assets = assets;
         this.books = books;
@@ -83,8 +87,8 @@ public class BookResource {
             @PathParam("id") String id,
             @QueryParam("at") @Schema(description = BookPeriod.AT, minLength = 1) @Nullable String at,
             @QueryParam("height") @Min(0) @Schema(description = "The last block that counts") @Nullable Long height,
-            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
-            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("asset") @OneAsset @Nullable String asset,
             @QueryParam("account") @AccountIndex @Nullable Integer account) {
         if (at != null && height != null) {
             throw ProblemException.malformed("`at` cannot be combined with `height`");
@@ -107,10 +111,10 @@ public class BookResource {
     @APIResponse(responseCode = "503", description = NOT_YET)
     public BookViews.WalletStatementView getWalletStatement(
             @PathParam("id") String id,
-            @QueryParam("from") @Schema(description = BookPeriod.FROM, minLength = 1) @Nullable String from,
-            @QueryParam("to") @Schema(description = BookPeriod.TO, minLength = 1) @Nullable String to,
-            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
-            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("from") @PeriodFrom @Nullable String from,
+            @QueryParam("to") @PeriodTo @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("asset") @OneAsset @Nullable String asset,
             @QueryParam("account") @AccountIndex @Nullable Integer account,
             @QueryParam("after") @PageCursor @Nullable String after,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
@@ -139,10 +143,10 @@ public class BookResource {
     @APIResponse(responseCode = "503", description = NOT_YET)
     public Response getWalletStatementCsv(
             @PathParam("id") String id,
-            @QueryParam("from") @Schema(description = BookPeriod.FROM, minLength = 1) @Nullable String from,
-            @QueryParam("to") @Schema(description = BookPeriod.TO, minLength = 1) @Nullable String to,
-            @QueryParam("zone") @Schema(description = BookPeriod.ZONE, minLength = 1) @Nullable String zone,
-            @QueryParam("asset") @Schema(description = ASSET, minLength = 1) @Nullable String asset,
+            @QueryParam("from") @PeriodFrom @Nullable String from,
+            @QueryParam("to") @PeriodTo @Nullable String to,
+            @QueryParam("zone") @PeriodZone @Nullable String zone,
+            @QueryParam("asset") @OneAsset @Nullable String asset,
             @QueryParam("account") @AccountIndex @Nullable Integer account) {
         BookPeriod period = BookPeriod.parse(from, to, zone);
         BookSubject subject = subject(id, account, asset);

@@ -59,10 +59,15 @@ public final class AccountSearch {
 
     private void search(WalletId wallet, Network network, CanonicalChain chain) {
         List<Account> possible = wallets.possibleAccounts(wallet);
+        boolean hasAssets = chain.hasAssets();
         int count = 1;
         for (Account account : possible.subList(1, possible.size())) {
-            AccountView view = chain.account(new Address(network.addressPrefix(), account.key()).toString());
-            if (view.balance() > 0 || view.pendingBalance() > 0 || view.pendingNextNonce() > 0) {
+            String address = new Address(network.addressPrefix(), account.key()).toString();
+            AccountView view = chain.account(address);
+            if (view.balance() > 0
+                    || view.pendingBalance() > 0
+                    || view.pendingNextNonce() > 0
+                    || (hasAssets && chain.hasLots(address))) {
                 count = account.index() + 1;
                 wallets.addAll(possible.subList(0, count));
             }

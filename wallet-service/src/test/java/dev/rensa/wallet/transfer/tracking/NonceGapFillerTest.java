@@ -153,6 +153,6 @@ class NonceGapFillerTest {
     }
 
     private List<Transfer> all() {
-        return bench.store().list(chain.network(), faucet.wallet(), null, 10);
+        return bench.transfers(faucet.wallet());
     }
 }

@@ -187,7 +187,7 @@ public class SnapshotNodeTest {
     }
 
     private List<Long> amounts(WalletId wallet) {
-        return store().list(chain.network(), wallet, null, null, 100).stream()
+        return bench.received(wallet, null, null, 100).stream()
                 .map(ReceivedPayment::amount)
                 .map(amount -> amount.mon())
                 .toList();

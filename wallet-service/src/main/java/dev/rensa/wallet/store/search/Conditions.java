@@ -1,4 +1,4 @@
-package dev.rensa.wallet.store;
+package dev.rensa.wallet.store.search;
 
 import dev.rensa.service.database.Sql;
 import java.util.ArrayList;
@@ -6,32 +6,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The WHERE clause of a query with optional filters, and its parameters. */
-final class Conditions {
+public final class Conditions {
 
     private final List<String> terms = new ArrayList<>();
     private final List<Object> parameters = new ArrayList<>();
 
-    Conditions and(String term, Object... values) {
+    public Conditions and(String term, Object... values) {
         terms.add(term);
         parameters.addAll(List.of(values));
         return this;
     }
 
     /** Adds a term with one parameter, unless that is null. */
-    Conditions ifGiven(String term, @Nullable Object value) {
+    public Conditions ifGiven(String term, @Nullable Object value) {
         return value == null ? this : and(term, value);
     }
 
     /** An empty list permits every value. */
-    Conditions among(String column, List<String> values) {
+    public Conditions among(String column, List<String> values) {
         return values.isEmpty() ? this : and(column + " IN " + Sql.placeholders(values.size()), values);
     }
 
-    String where() {
+    public String where() {
         return terms.isEmpty() ? "" : " WHERE " + String.join(" AND ", terms);
     }
 
-    List<Object> parameters() {
+    public List<Object> parameters() {
         return parameters;
     }
 }

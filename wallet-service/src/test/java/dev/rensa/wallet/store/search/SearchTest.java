@@ -1,0 +1,259 @@
+package dev.rensa.wallet.store.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.Hash;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.service.books.BookPeriod;
+import dev.rensa.wallet.asset.AssetChoice;
+import dev.rensa.wallet.books.BookBlock;
+import dev.rensa.wallet.books.BookProgress;
+import dev.rensa.wallet.books.BookReader;
+import dev.rensa.wallet.books.BookStore;
+import dev.rensa.wallet.books.PaymentFilter;
+import dev.rensa.wallet.books.Posting;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletQuery;
+import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.JdbcPaymentLists;
+import dev.rensa.wallet.store.JdbcWalletStore;
+import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.store.books.JdbcBookStore;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.ProgressHandler;
+
+/**
+ * Each lookup must find the right rows without reading a whole table. The database counts its work, so no time is
+ * measured. Customer n has wallet n. Every tenth one pays from there, the others through the shop's wallet 0.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SearchTest {
+
+    static final int ROWS = 5_000;
+
+    private static final BlockHash NETWORK = BlockHash.fromHex("aa".repeat(32));
+    private static final AssetId POINT = AssetId.fromHex("bb".repeat(32));
+    private static final List<String> ALL = List.of();
+    private static final List<String> SHOP = List.of("w0");
+    private static final int PAGE = 7;
+
+    Connection connection;
+    WalletDatabase database;
+    private long steps;
+
+    TestDatabase database(Path home) {
+        return TestDatabase.sqlite(home);
+    }
+
+    /** Runs after the tables are filled. */
+    void startCounting() throws SQLException {
+        ProgressHandler.setHandler(connection, 1, new ProgressHandler() {
+            @Override
+            protected int progress() {
+                steps++;
+                return 0;
+            }
+        });
+    }
+
+    /** About the number of rows that were read so far. SQLite takes at least four steps for one. */
+    long work() {
+        return steps / 4;
+    }
+
+    @BeforeAll
+    void fill(@TempDir Path directory) throws SQLException {
+        TestDatabase home = database(directory);
+        home.open().write(SearchRows::write);
+        connection = home.source().getConnection();
+        Connection kept = (Connection) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
+                    try {
+                        return method.getName().equals("close") ? null : method.invoke(connection, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        database = new WalletDatabase((DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (_, _, _) -> kept));
+        startCounting();
+    }
+
+    @AfterAll
+    void close() throws SQLException {
+        connection.close();
+    }
+
+    @Test
+    void shouldFindWallets() {
+        assertThat(wallets(ALL, "ref-17", null, null)).containsExactly("w17");
+        assertThat(wallets(SHOP, "ref-17", null, null)).isEmpty();
+        assertThat(wallets(ALL, null, "Customer 17", null)).containsExactly("w17");
+        assertThat(wallets(ALL, null, "customer 17", null)).isEmpty();
+        assertThat(wallets(ALL, null, null, "CUSTOMER 498")).hasSize(11).doesNotHaveDuplicates();
+        assertThat(wallets(ALL, null, null, "ref-499"))
+                .as("labels first, and each wallet once")
+                .startsWith("w4999", "w499", "w4990")
+                .hasSize(11);
+        JdbcWalletStore store = new JdbcWalletStore(database);
+        Wallet late = store.find(new WalletId("w4000")).orElseThrow();
+        assertThat(cheaply(() -> store.list(new WalletQuery(ALL, null, null, null, late, 0, 1))))
+                .extracting(Wallet::reference)
+                .containsExactly("ref-4001");
+        assertThat(cheaply(() -> store.list(new WalletQuery(ALL, null, null, "c", late, 0, PAGE))))
+                .hasSize(PAGE);
+    }
+
+    @Test
+    void shouldFilterTransfers() {
+        for (List<String> wallets : List.of(ALL, SHOP)) {
+            transfers(filter(wallets, AssetChoice.COINS, "order 17", null, null), n -> n == 17);
+            transfers(filter(wallets, AssetChoice.COINS, "line 103", null, null), _ -> false);
+            transfers(filter(wallets, AssetChoice.EVERYTHING, "line 103", null, null), n -> n == 103);
+            transfers(filter(wallets, AssetChoice.COINS, null, "failed", null), n -> n % 500 == 1);
+            transfers(filter(wallets, AssetChoice.COINS, null, "mined", null), n -> n % 500 == 2);
+            transfers(filter(wallets, AssetChoice.COINS, null, null, SearchRows.key(17)), n -> n == 17);
+            transfers(filter(wallets, AssetChoice.EVERYTHING, null, null, SearchRows.key(103)), n -> n == 103);
+            transfers(filter(wallets, AssetChoice.only(POINT), null, null, null), SearchRows::isAsset);
+            transfers(between(wallets, 11, 20), n -> n >= 11 && n < 20);
+            PaymentFilter any = filter(wallets, AssetChoice.COINS, null, null, null);
+            assertThat(transferPage(any, "key-17", true, "g")).containsExactly(SearchRows.transferId(17));
+            assertThat(transferPage(any, null, false, SearchRows.transferId(10)))
+                    .as("without the lines of the payout")
+                    .containsExactly(SearchRows.transferId(9), SearchRows.transferId(2), SearchRows.transferId(1));
+        }
+        transfers(filter(List.of("w20"), AssetChoice.COINS, "coffee", null, null), n -> n == 20);
+        transfers(filter(List.of("w20", "w30"), AssetChoice.COINS, null, null, null), n -> n == 20 || n == 30);
+        transfers(filter(List.of("w20"), AssetChoice.COINS, "order 17", null, null), _ -> false);
+    }
+
+    @Test
+    void shouldFilterReceivedPayments() {
+        for (List<String> wallets : List.of(ALL, SHOP)) {
+            received(filter(wallets, AssetChoice.COINS, "order 17", null, null), n -> n == 17);
+            received(filter(wallets, AssetChoice.COINS, "line 103", null, null), _ -> false);
+            received(filter(wallets, AssetChoice.EVERYTHING, "line 103", null, null), n -> n == 103);
+            received(filter(wallets, AssetChoice.COINS, null, "orphaned", null), n -> n % 500 == 1);
+            received(filter(wallets, AssetChoice.COINS, null, "mined", null), n -> n % 500 == 2);
+            received(filter(wallets, AssetChoice.COINS, null, null, SearchRows.key(17)), n -> n == 17);
+            received(filter(wallets, AssetChoice.only(POINT), null, null, null), SearchRows::isAsset);
+            received(between(wallets, 11, 20), n -> (n >= 11 && n < 20) || n == SearchRows.BACKDATED);
+        }
+        received(filter(List.of("w20", "w30"), AssetChoice.COINS, "coffee", null, null), n -> n == 20 || n == 30);
+    }
+
+    @Test
+    void shouldFindABalanceAndRowsAmongManyEntries() {
+        BookStore store = new JdbcBookStore(database);
+        List<PublicKey> keys = List.of(SearchRows.key(0), SearchRows.key(10));
+
+        List<BookReader.OpenBook> books =
+                cheaply(() -> store.read(reader -> reader.books(keys, null, Day.NEVER, Posting.firstPlace(2_505))));
+
+        assertThat(books).extracting(BookReader.OpenBook::balance).containsExactlyInAnyOrder(2_504L, 10L);
+        for (BookReader.OpenBook book : books) {
+            List<BookReader.BookEntry> entries = cheaply(
+                    () -> store.read(reader -> reader.entries(book, Posting.firstPlace(2_505), Long.MAX_VALUE, PAGE)));
+            assertThat(entries).hasSize(book.id() == 0 ? PAGE : 0);
+        }
+        assertThat(cheaply(() -> store.unchecked(PAGE))).isEmpty();
+        assertThat(cheaply(() -> store.covered(keys, false))).hasSize(2);
+        assertThat(cheaply(() -> store.beginSearch(new BookProgress(0, BookBlock.NONE, null))))
+                .isFalse();
+    }
+
+    private <T> T cheaply(Supplier<T> lookup) {
+        long before = work();
+        T result = lookup.get();
+        assertThat(work() - before).as("rows read for %s", result).isLessThan(ROWS / 2);
+        return result;
+    }
+
+    private List<String> wallets(List<String> among, String reference, String label, String prefix) {
+        List<Wallet> all = new ArrayList<>();
+        for (int size = -1; all.size() > size; ) {
+            size = all.size();
+            WalletQuery query =
+                    new WalletQuery(among, reference, label, prefix, all.isEmpty() ? null : all.getLast(), 0, 1);
+            all.addAll(cheaply(() -> new JdbcWalletStore(database).list(query)));
+        }
+        return all.stream().map(wallet -> wallet.id().value()).toList();
+    }
+
+    private void transfers(PaymentFilter filter, IntPredicate expected) {
+        List<String> all = new ArrayList<>(transferPage(filter, null, true, "g"));
+        if (all.size() == PAGE) {
+            all.addAll(transferPage(filter, null, true, all.getLast()));
+        }
+        assertThat(all)
+                .as("%s", filter)
+                .isEqualTo(newest(expected).map(SearchRows::transferId).toList());
+    }
+
+    private List<String> transferPage(PaymentFilter filter, String key, boolean withPayouts, String below) {
+        return cheaply(() -> database.snapshot(
+                sql -> new TransferSearch(new IndexReader(sql, database.dialect()), filter, key, withPayouts)
+                        .ids(below, PAGE)));
+    }
+
+    private void received(PaymentFilter filter, IntPredicate expected) {
+        List<String> all = new ArrayList<>(receivedPage(filter, null));
+        if (all.size() == PAGE && !filter.assets().withAssets()) {
+            all.addAll(receivedPage(
+                    filter,
+                    new JdbcPaymentLists(database)
+                            .findReceived(NETWORK, Hash.fromHex(all.getLast()))
+                            .orElseThrow()));
+        }
+        assertThat(all)
+                .as("%s", filter)
+                .isEqualTo(newest(expected)
+                        .limit(filter.assets().withAssets() ? PAGE : 2 * PAGE)
+                        .map(n -> SearchRows.key(n).toHex())
+                        .toList());
+    }
+
+    private List<String> receivedPage(PaymentFilter filter, ReceivedPayment before) {
+        return cheaply(() -> database.snapshot(
+                sql -> new ReceivedSearch(new IndexReader(sql, database.dialect()), filter, null, before).ids(PAGE)));
+    }
+
+    private static Stream<Integer> newest(IntPredicate expected) {
+        return IntStream.iterate(ROWS, n -> n > 0, n -> n - 1)
+                .filter(expected)
+                .limit(2 * PAGE)
+                .boxed();
+    }
+
+    private static PaymentFilter filter(
+            List<String> wallets, AssetChoice assets, String memo, String state, PublicKey other) {
+        return new PaymentFilter(NETWORK, wallets, assets, memo, state, other, BookPeriod.ALWAYS);
+    }
+
+    private static PaymentFilter between(List<String> wallets, long from, long until) {
+        return new PaymentFilter(
+                NETWORK, wallets, AssetChoice.COINS, null, null, null, new BookPeriod(from, until, ZoneOffset.UTC));
+    }
+}
