@@ -2,7 +2,7 @@
 
 # The version that ClusterUpgradeIT upgrades from and rolls back to.
 CLUSTER_RELEASED=4eac4c9
-# The first release with validators. ClusterKeysIT upgrades from its chart.
+# The first release with validators. The tests upgrade its chart, its programs and its rules.
 CLUSTER_RELEASED_QUORUM=a892541d
 CLUSTER_TAG=cluster-test
 
@@ -25,11 +25,11 @@ cluster_test() {
     fi
     RENSA_TAG=$CLUSTER_TAG images_build --own-base --aot
     cluster_build_postgresql
-    local tests='Cluster*IT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
+    local tests='Cluster*IT,RollingUpgradeIT' images=(rensa/{node,wallet,explorer,test-postgresql}:"$CLUSTER_TAG")
     if git -C "$root" cat-file -e "$CLUSTER_RELEASED^{commit}" 2>/dev/null; then
-        cluster_build_released "$released"
-        cluster_unpack "$CLUSTER_RELEASED_QUORUM" "$released_quorum"
-        images+=(rensa/{node,wallet,explorer}:"$CLUSTER_RELEASED")
+        cluster_build_released "$CLUSTER_RELEASED" "$released"
+        cluster_build_released "$CLUSTER_RELEASED_QUORUM" "$released_quorum"
+        images+=(rensa/{node,wallet,explorer}:{"$CLUSTER_RELEASED","$CLUSTER_RELEASED_QUORUM"})
     else
         say "The tests of upgrades are skipped: this checkout lacks commit $CLUSTER_RELEASED. Use git fetch --unshallow."
         tests='Cluster*IT,!ClusterUpgradeIT,!ClusterKeysIT#*ByAnUpgrade'
@@ -37,7 +37,8 @@ cluster_test() {
     cluster_load "${images[@]}"
     cluster_run "$tests" \
         "-Dcluster.tag=$CLUSTER_TAG" "-Dcluster.released.tag=$CLUSTER_RELEASED" \
-        "-Dcluster.released.chart=$released/helm/rensa" "-Dcluster.quorum.chart=$released_quorum/helm/rensa" "$@"
+        "-Dcluster.released.chart=$released/helm/rensa" "-Dcluster.quorum.chart=$released_quorum/helm/rensa" \
+        "-Dcluster.quorum.tag=$CLUSTER_RELEASED_QUORUM" "-Dreleased.quorum.checkout=$released_quorum" "$@"
 }
 
 # Installs the chart, runs helm test, deletes all pods, and looks for the keys of other validators.
@@ -53,18 +54,13 @@ cluster_run() {
     test_packaged "$@" -Dit.tags=cluster -Dnetwork.forks=1
 }
 
-# Takes a commit and a folder.
-cluster_unpack() {
+# Takes a commit and a folder. The released version builds its programs and images with its own script, once.
+cluster_build_released() {
     [ -d "$2/helm" ] || { mkdir -p "$2" && git -C "$root" archive "$1" | tar --extract --directory "$2"; } \
         || fail "The released commit $1 could not be unpacked."
-}
-
-# The released version builds its images with its own script, once.
-cluster_build_released() {
-    cluster_unpack "$CLUSTER_RELEASED" "$1"
-    "$container_program" image inspect "rensa/explorer:$CLUSTER_RELEASED" >/dev/null 2>&1 \
-        || RENSA_HOME=$1/.rensa RENSA_TAG=$CLUSTER_RELEASED MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
-            "$1/rensa" images --own-base
+    { [ -d "$2/explorer-service/target" ] && "$container_program" image inspect "rensa/explorer:$1" >/dev/null 2>&1; } \
+        || RENSA_HOME=$2/.rensa RENSA_TAG=$1 MAVEN_ARGS="-Dmaven.test.skip -Derrorprone.main=-parameters" \
+            "$2/rensa" images --own-base
 }
 
 # Adds this machine's PostgreSQL server to the wallet's image, so that no registry is needed.

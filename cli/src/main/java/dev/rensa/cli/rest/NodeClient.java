@@ -140,6 +140,11 @@ public final class NodeClient {
                 shouldBeValidator ? "PUT" : "DELETE", "/validators/" + nodeKey + "?force=true", ValidatorsView.class);
     }
 
+    /** Arms this validator for a version of the rules. */
+    public ValidatorsView arm(int rules, boolean force) {
+        return http.call("PUT", "/validators/rules/" + rules + "?force=" + force, ValidatorsView.class);
+    }
+
     /** Proof that a transaction is final, as the node writes it. */
     public byte[] receipt(String transaction) {
         return http.getBytes("/transactions/" + transaction + "/receipt", "application/json");

@@ -53,6 +53,11 @@ public final class LocalNode implements LocalService {
         process = ServiceProcess.start(name, log, Packaging.selected().command("node-service", jvmOptions, settings));
     }
 
+    /** Starts the program of another checkout on this node's data. */
+    public void startFrom(Path checkout) {
+        process = ServiceProcess.start(name, log, Packaging.commandIn(checkout, "node-service", settings));
+    }
+
     /** Runs a command of the node's program with this node's settings. Its output is added to a file. */
     public ServiceProcess command(Path output, String... arguments) {
         List<String> command = new ArrayList<>(

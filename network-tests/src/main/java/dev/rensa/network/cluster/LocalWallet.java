@@ -63,6 +63,11 @@ public final class LocalWallet implements LocalService, AutoCloseable {
         return running();
     }
 
+    /** Starts the program of another checkout on this wallet's data. */
+    public void startFrom(Path checkout) {
+        process = ServiceProcess.start(name, log, Packaging.commandIn(checkout, "wallet-service", settings));
+    }
+
     /** Waits until the readiness probe answers 200: it has its database and a node. */
     @Override
     public void awaitReady() {

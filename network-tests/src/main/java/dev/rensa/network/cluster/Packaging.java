@@ -55,6 +55,16 @@ public enum Packaging {
         return command;
     }
 
+    /** The command line of a service that another checkout has packaged, such as that of a release. */
+    static List<String> commandIn(Path checkout, String module, Map<String, String> settings) {
+        List<String> command = new ArrayList<>(java(List.of()));
+        settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
+        command.addAll(List.of(
+                "-jar",
+                checkout.resolve(module + "/target/quarkus-app/quarkus-run.jar").toString()));
+        return command;
+    }
+
     private static List<String> nativeProgram(String module) {
         if (!hasNativeProgram(module)) {
             throw new IllegalStateException(module + " has no native program; run ./rensa native first");

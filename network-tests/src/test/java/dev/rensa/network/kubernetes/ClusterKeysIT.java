@@ -62,7 +62,7 @@ class ClusterKeysIT {
         try (Namespace namespace = Namespace.create()) {
             Installation network = new Installation(namespace);
             GeneratedFiles files = twoValidators(namespace);
-            String secret = files.read("values.yaml").replaceAll("(?s).*existingSecret: (\\S+-validators).*", "$1");
+            String secret = files.validatorsSecret();
             Path releasedValues = Files.writeString(directory.resolve("released.yaml"), """
                 production: true
                 node: {validators: {existingSecret: %s}, admin: {existingSecret: %s}}

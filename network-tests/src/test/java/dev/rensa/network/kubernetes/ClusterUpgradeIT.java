@@ -2,10 +2,13 @@ package dev.rensa.network.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The released chart and images, upgraded to this checkout and rolled back while a client pays. */
 @Tag("cluster")
@@ -37,6 +40,44 @@ class ClusterUpgradeIT {
             shop.assertEachPaidOnce(3);
             network.awaitIndex();
         }
+    }
+
+    @Test
+    void shouldPayOnceThroughAnUpgradeOfValidatorsAndTheirRules(@TempDir Path directory) throws IOException {
+        try (Namespace namespace = Namespace.create()) {
+            Installation network = new Installation(namespace);
+            GeneratedFiles files = GeneratedFiles.by(directory, "genesis", "--name=points", "--for-tests", "--rules=1");
+            files.applySecrets(namespace);
+            namespace.createSecret("wallet-admin", "admin-key", Installation.KEY);
+            network.install(
+                    Path.of(System.getProperty("cluster.quorum.chart")),
+                    System.getProperty("cluster.quorum.tag"),
+                    ClusterIT.VALUES,
+                    "--set=node.replicas=4,node.validators.existingSecret=" + files.validatorsSecret(),
+                    "--set-file=genesis.document=" + directory.resolve("genesis.json"));
+            network.awaitAgreement(4);
+            Shop shop = new Shop(namespace, network);
+
+            shop.payDuring(() -> network.install("--reset-then-reuse-values"));
+
+            assertThat(images(namespace)).hasSize(6).allMatch(image -> image.endsWith(Namespace.TAG));
+            assertThat(rules(network, 0)).isEqualTo(1);
+
+            shop.payDuring(() -> {
+                network.install("--reset-then-reuse-values", "--set=node.validators.armRules=2");
+                network.await(
+                        "all nodes have rules 2",
+                        () -> IntStream.range(0, 4).allMatch(node -> rules(network, node) == 2));
+            });
+
+            shop.assertEachPaidOnce(4);
+            shop.assertPointsWork(4);
+            network.awaitIndex();
+        }
+    }
+
+    private static int rules(Installation network, int node) {
+        return network.askNode(node, "/status").at("/ledger/rules").asInt();
     }
 
     private static List<String> images(Namespace namespace) {

@@ -32,6 +32,11 @@ record GeneratedFiles(Path folder) {
         namespace.kubectl("apply", "--filename=" + folder.resolve("secrets.yaml"));
     }
 
+    /** The name of the Secret with the validators' keys. */
+    String validatorsSecret() throws IOException {
+        return read("values.yaml").replaceAll("(?s).*existingSecret: (\\S+-validators).*", "$1");
+    }
+
     String read(String file) throws IOException {
         return Files.readString(folder.resolve(file)).strip();
     }

@@ -3,6 +3,7 @@ package dev.rensa.network.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rensa.network.cluster.Await;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,6 +66,26 @@ final class Shop {
                                                 .asInt(-1)
                                         == 0
                                 && received(node) == expected));
+    }
+
+    /** Defines an asset, issues it to the recipient, and finds the lot on each node. */
+    void assertPointsWork(int nodes) {
+        Map<String, ?> define = Map.of("kind", "define", "definition", Map.of("symbol", "POINT", "name", "Points"));
+        Map<String, ?> issue = Map.of("kind", "issue", "asset", "POINT", "recipient", recipient, "amount", 500);
+        for (Map<String, ?> operation : List.of(define, issue)) {
+            post(
+                    "/wallets/" + payer + "/operations",
+                    Map.of("operations", List.of(operation)),
+                    API_KEY,
+                    "Idempotency-Key: " + operation.get("kind"));
+        }
+        IntStream.range(0, nodes)
+                .forEach(node -> network.await(
+                        "node " + node + " shows 500 POINT",
+                        () -> network.askNode(node, "/accounts/" + recipient + "/lots")
+                                        .at("/lots/0/amount")
+                                        .asLong()
+                                == 500));
     }
 
     /** The sum of the payments in the ledger of a node. */

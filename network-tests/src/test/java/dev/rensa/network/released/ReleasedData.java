@@ -2,10 +2,14 @@ package dev.rensa.network.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rensa.network.cluster.LocalNetwork;
+import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -28,6 +32,20 @@ record ReleasedData(String version) {
                 }
             }
         }
+    }
+
+    /** Extracts the data of a quorum network, and prepares its validators; none is started. */
+    LocalNetwork validators(Path home) throws IOException {
+        extract(home);
+        int count = expected().at("/node/validators").size();
+        for (int number = 1; number <= count; number++) {
+            Files.move(home.resolve("node-" + number), home.resolve("node-" + (number - 1)));
+        }
+        return new LocalNetwork(home, count, GenesisDocument.parse(text("genesis.json")), Map.of());
+    }
+
+    String text(String file) throws IOException {
+        return new String(bytes(file), StandardCharsets.UTF_8);
     }
 
     /** The values that must be there. */

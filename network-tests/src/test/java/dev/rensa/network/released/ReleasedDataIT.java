@@ -16,12 +16,9 @@ import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.api.ValidatorsView;
 import dev.rensa.protocol.genesis.DevelopmentGenesis;
-import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.genesis.GenesisDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,18 +98,12 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @ValueSource(strings = "a892541d")
-    void shouldGoOnWithAQuorumNetwork(ReleasedData released) throws IOException {
-        released.extract(home);
+    void shouldGoOnWithAQuorumNetworkAndSwitchItsRules(ReleasedData released) throws IOException {
         JsonNode expected = released.expected();
-        int validators = expected.at("/node/validators").size();
-        for (int number = 1; number <= validators; number++) {
-            Files.move(home.resolve("node-" + number), home.resolve("node-" + (number - 1)));
-        }
-        Genesis genesis = GenesisDocument.parse(new String(released.bytes("genesis.json"), StandardCharsets.UTF_8));
-        try (LocalNetwork network = new LocalNetwork(home, validators, genesis, Map.of());
+        try (LocalNetwork network = released.validators(home);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
                 LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
-            network.start(validators);
+            network.start(network.nodes().size());
             LocalNode first = network.nodes().getFirst();
             assertValidator(first, expected.path("node"));
             assertBackup(network, released);
@@ -123,7 +114,9 @@ class ReleasedDataIT {
             explorer.awaitReady();
             assertWallet(wallet, expected);
 
-            payFinally(first, wallet, expected.path("wallets"));
+            try (UpgradeStory story = new UpgradeStory(released, network, wallet)) {
+                story.switchTheRules();
+            }
             awaitIndex(explorer, first.client().status().height());
             assertThat(first.client().validators().evidence()).isEmpty();
         }
@@ -189,26 +182,6 @@ class ReleasedDataIT {
 
             assertWallet(restored, released.expected());
         }
-    }
-
-    /** The fourth wallet pays the first one, and the validators make it final. */
-    private static void payFinally(LocalNode node, LocalWallet wallet, JsonNode wallets) {
-        RensaWallet recipient = account(wallet, wallets.get(0));
-        long after = wallets.at("/0/balance").asLong() + PAID;
-
-        String transfer = account(wallet, wallets.get(3))
-                .pay(Coins.ofMon(PAID), recipient.address())
-                .fee(Coins.ofMon(0))
-                .idempotencyKey("after-the-upgrade")
-                .send()
-                .id();
-
-        Await.until(
-                "the payment is final",
-                BOUND,
-                () -> wallet.client().payments().get(transfer).toString(),
-                () -> wallet.client().payments().get(transfer).isFinal()
-                        && node.client().account(recipient.address()).balance() == after);
     }
 
     private void assertSucceeds(String... command) {
