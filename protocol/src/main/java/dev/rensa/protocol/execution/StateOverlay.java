@@ -1,13 +1,13 @@
 package dev.rensa.protocol.execution;
 
+import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.MixedKeyMap;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Changes on top of a state that stays unchanged. Each entry is read from that state once. For one thread. */
 public final class StateOverlay implements StateReader {
     private final StateReader base;
-    private final Map<StateKey, Slot> slots = new HashMap<>();
+    private final MixedKeyMap<StateKey, Slot> slots = new MixedKeyMap<>(AccountKey.class);
 
     /** The entries that were overwritten in open scopes, the oldest first. */
     private final List<StateEntry> journal = new ArrayList<>();
@@ -103,14 +103,14 @@ public final class StateOverlay implements StateReader {
     }
 
     private Stream<Slot> changedSlots() {
-        return slots.values().stream().filter(slot -> !slot.now.equals(slot.before));
+        return slots.values().filter(slot -> !slot.now.equals(slot.before));
     }
 
     private Slot slot(StateKey key) {
         Slot slot = slots.get(key);
         if (slot == null) {
             slot = new Slot(base.entry(key));
-            slots.put(key, slot);
+            slots.putIfAbsent(key, slot);
         }
         return slot;
     }

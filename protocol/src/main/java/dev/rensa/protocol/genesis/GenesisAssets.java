@@ -13,6 +13,7 @@ import dev.rensa.protocol.state.KnownAccount;
 import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.state.MixedKeyMap;
 import dev.rensa.protocol.state.Standing;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
@@ -22,23 +23,22 @@ import dev.rensa.protocol.state.UndefinedAsset;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** R-A14: checks that the entries of a genesis keep what the operations keep true about a state. */
 final class GenesisAssets {
-    private final Map<StateKey, StateEntry> entries = new HashMap<>();
-    private final StateReader state = key -> entries.getOrDefault(key, key.absent());
+    private final MixedKeyMap<StateKey, StateEntry> entries = new MixedKeyMap<>(LotKey.class);
+    private final StateReader state = key -> Objects.requireNonNullElseGet(entries.get(key), key::absent);
     private final Map<AssetId, Books> books = new HashMap<>();
     private final long timeMillis;
 
     /** The entries of one asset that must add up. */
-    private record Books(AssetState asset, Set<CalendarSum> sums, NavigableMap<Day, Long> lots) {}
+    private record Books(AssetState asset, Map<CalendarKey, CalendarSum> sums, NavigableMap<Day, Long> lots) {}
 
     private GenesisAssets(long timeMillis) {
         this.timeMillis = timeMillis;
@@ -67,10 +67,10 @@ final class GenesisAssets {
     private void check(List<HashedEntry> all, String coinSymbol) {
         for (HashedEntry entry : all) {
             require(!entry.isEmpty(), "must not contain an empty entry");
-            require(entries.put(entry.stateKey(), entry) == null, "must not contain a key twice");
+            require(entries.putIfAbsent(entry.stateKey(), entry) == null, "must not contain a key twice");
             if (entry instanceof AssetState asset) {
                 require(!asset.definition().namesCoin(coinSymbol), asset, "has the symbol of the coin");
-                books.put(asset.id(), new Books(asset, new HashSet<>(), new TreeMap<>()));
+                books.put(asset.id(), new Books(asset, new HashMap<>(), new TreeMap<>()));
             }
         }
         all.forEach(this::checkReferences);
@@ -102,7 +102,7 @@ final class GenesisAssets {
                         asset,
                         "is not controllable, but has a frozen account");
             }
-            case CalendarSum sum -> booksOf(sum.stateKey().asset()).sums().add(sum);
+            case CalendarSum sum -> booksOf(sum.stateKey().asset()).sums().put(sum.stateKey(), sum);
             case KnownAccount _, UndefinedAsset _ -> {}
         }
     }
@@ -130,10 +130,7 @@ final class GenesisAssets {
                         key, expected.getOrDefault(key, key.absent()).plus(day.issued(), day.redeemed(), day.due()));
             }
         }
-        require(
-                books.sums().equals(new HashSet<>(expected.values())),
-                books.asset(),
-                "has sums that differ from those of their days");
+        require(books.sums().equals(expected), books.asset(), "has sums that differ from those of their days");
     }
 
     /** Totals that can be certified never change, so the calendar has no issue and no redemption in the future. */
@@ -181,7 +178,7 @@ final class GenesisAssets {
     }
 
     private static List<CalendarSum> days(Books books) {
-        return books.sums().stream()
+        return books.sums().values().stream()
                 .filter(sum -> sum.stateKey().level() == 0)
                 .sorted(Comparator.comparing(CalendarSum::stateKey))
                 .toList();
@@ -192,7 +189,7 @@ final class GenesisAssets {
     }
 
     private boolean isMarked(PublicKey account) {
-        return entries.containsKey(new KnownAccountKey(account));
+        return entries.get(new KnownAccountKey(account)) != null;
     }
 
     private Books booksOf(AssetId asset) {

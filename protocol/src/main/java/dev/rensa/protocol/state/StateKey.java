@@ -2,7 +2,8 @@ package dev.rensa.protocol.state;
 
 /**
  * Names one {@link StateEntry}. Senders choose keys, and with them hash codes. Each kind of key is therefore
- * {@link Comparable} to itself, which keeps a hash map fast when codes collide.
+ * {@link Comparable} to itself, which keeps a hash map fast when codes collide. Keys of several kinds
+ * need a {@link MixedKeyMap}.
  */
 public sealed interface StateKey permits AccountKey, HashedKey {
 
