@@ -43,6 +43,11 @@ public final class StateTransition {
     /** Applies a block completely or not at all, and says which rule its first wrong transaction breaks. */
     public static Optional<Rejection> apply(Block block, Genesis genesis, StateOverlay state) {
         BlockContext context = BlockContext.of(block.header(), genesis);
+        Optional<Rejection> overload =
+                context.hasAssets() ? CalendarLoad.check(block.transactions()) : Optional.empty();
+        if (overload.isPresent()) {
+            return overload;
+        }
         state.preload(keysOf(block));
         return state.atomically(() -> {
             // R-B4: transactions are applied in order, each on the state after the ones before it.
