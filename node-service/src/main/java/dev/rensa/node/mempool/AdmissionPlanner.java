@@ -134,7 +134,8 @@ final class AdmissionPlanner {
             eviction.add(tooFar);
         }
         if (index.freeShare().isFree(transaction)) {
-            Optional<List<PooledTransaction>> others = index.freeShare().makeRoom(transaction, replaced);
+            boolean isPending = transaction.nonce() <= queue.pendingEnd();
+            Optional<List<PooledTransaction>> others = index.freeShare().makeRoom(transaction, isPending, replaced);
             if (others.isEmpty()) {
                 return new AdmissionPlan.Refuse(rules.freeShareFull());
             }

@@ -200,7 +200,8 @@ public final class Mempool {
      */
     List<Transaction> select(int maxBytes, BlockContext block) {
         Selection selection = new Selection(chain.stateForWriter(), block, maxBytes);
-        List<Transaction> chosen = block.hasAssets()
+        // Taking turns costs more, so coin payments alone keep the order of rules 1.
+        List<Transaction> chosen = block.hasAssets() && projections.hasAssets()
                 ? selection.inTurns(senders.values())
                 : selection.byAge(index.byFee().values());
         selection.failed().forEach(entry -> projections.confirm(entry, block).ifPresent(this::drop));
@@ -317,6 +318,9 @@ public final class Mempool {
         SenderQueue queue = plan.queue();
         senders.put(transaction.sender(), queue);
         PooledTransaction entry = new PooledTransaction(transaction, queue, nextSequence++, nowMillis);
+        if (plan.outcome() instanceof Projections.Outcome.Succeeds) {
+            entry.succeeded();
+        }
         PooledTransaction replaced = queue.put(entry);
         if (replaced != null) {
             index.remove(replaced);
@@ -368,6 +372,7 @@ public final class Mempool {
         queue.settle(promoted::add);
         pendingCount += queue.view().pendingCount();
         projections.watch(queue);
+        index.freeShare().settled(queue);
         if (queue.isEmpty()) {
             senders.remove(queue.sender());
         }

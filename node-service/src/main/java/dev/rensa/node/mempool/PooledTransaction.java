@@ -13,6 +13,7 @@ public final class PooledTransaction extends FeePosition {
     private final Transaction transaction;
     private final SenderQueue queue;
     private final long arrivedMillis;
+    private boolean hasSucceeded;
 
     PooledTransaction(Transaction transaction, SenderQueue queue, long sequence, long arrivedMillis) {
         super(FeeRate.of(transaction), sequence);
@@ -76,6 +77,15 @@ public final class PooledTransaction extends FeePosition {
      *     there is no such transaction
      */
     public record Waiting(long nonce, long availableMon, OptionalLong neededMon) {}
+
+    /** Whether it was ever applied successfully. Writer thread only. */
+    boolean hasSucceeded() {
+        return hasSucceeded;
+    }
+
+    void succeeded() {
+        hasSucceeded = true;
+    }
 
     SenderQueue queue() {
         return queue;

@@ -63,11 +63,12 @@ final class Projection {
         int before = work;
         while (failure == null && end < nonce && work - before < maxWork && work < Workload.OF_A_BLOCK) {
             PooledTransaction next = Objects.requireNonNull(queue.get(end));
-            work += Workload.of(next.transaction());
             Optional<Rejection> broken = apply(next.transaction(), context, state);
+            work += Workload.spent(next.transaction(), broken);
             if (broken.isPresent()) {
                 failure = new Failure(next, broken.get());
             } else {
+                next.succeeded();
                 end++;
             }
         }

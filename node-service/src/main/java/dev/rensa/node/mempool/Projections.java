@@ -75,6 +75,11 @@ final class Projections {
         }
     }
 
+    /** Whether any transaction of version 2 waits. */
+    boolean hasAssets() {
+        return !watched.isEmpty();
+    }
+
     /** Applies a transaction after its sender's earlier ones, and discards its effects. */
     Outcome tryOut(Transaction transaction, SenderQueue queue) {
         long nonce = transaction.nonce();
@@ -92,14 +97,12 @@ final class Projections {
             }
             before = earlier.get().state();
         }
-        int work = Workload.of(transaction);
-        if (work > Math.max(budget, SMALL_WORK)) {
+        if (Workload.of(transaction) > Math.max(budget, SMALL_WORK)) {
             return new Outcome.TooMuchWork();
         }
-        budget = Math.max(0, budget - work);
-        return Projection.apply(transaction, context, new StateOverlay(before))
-                .<Outcome>map(Outcome.Fails::new)
-                .orElseGet(Outcome.Succeeds::new);
+        Optional<Rejection> failure = Projection.apply(transaction, context, new StateOverlay(before));
+        budget = Math.max(0, budget - Workload.spent(transaction, failure));
+        return failure.<Outcome>map(Outcome.Fails::new).orElseGet(Outcome.Succeeds::new);
     }
 
     /** Empty once the budget is spent. Even a finished projection would grow with what the offer reads. */

@@ -1,14 +1,17 @@
 package dev.rensa.node.mempool;
 
 import dev.rensa.protocol.execution.BlockContext;
+import dev.rensa.protocol.execution.CalendarLoad;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,15 @@ final class Selection {
 
     /** The block counts as full after this many consecutive transactions did not fit. */
     private static final int MAX_TOO_LARGE = 100;
+
+    /**
+     * Failing transactions pay nothing, so their work is not the block's. After this much of it, only transactions that
+     * have succeeded before are tried.
+     */
+    private static final int FAILURE_ALLOWANCE = Workload.OF_A_BLOCK / 2;
+
+    /** Those can fail too, after a change of the state. After this much, only coin payments are tried. */
+    private static final int MAX_FAILED_WORK = 4 * Workload.OF_A_BLOCK;
 
     /**
      * The next transaction of a sender. Among equal fees, the sender with the fewest bytes in this block goes first,
@@ -61,8 +73,10 @@ final class Selection {
     private final BlockContext context;
     private final List<Transaction> chosen = new ArrayList<>();
     private final List<PooledTransaction> failed = new ArrayList<>();
+    private final CalendarLoad calendarLoad = new CalendarLoad();
     private int roomBytes;
     private int roomWork = Workload.OF_A_BLOCK;
+    private int failedWork;
     private int tooLarge;
 
     Selection(StateReader head, BlockContext context, int maxBytes) {
@@ -72,7 +86,7 @@ final class Selection {
     }
 
     /**
-     * The order of rules 1: the oldest goes first among equal fees.
+     * The order of coin payments: the oldest goes first among equal fees.
      *
      * <p>It walks the mempool in fee order and skips a transaction whose predecessor is not selected yet. Once the
      * predecessor is selected, the skipped transaction pays more than all remaining ones, so it goes to a heap that is
@@ -99,7 +113,7 @@ final class Selection {
         return chosen;
     }
 
-    /** The order of rules 2: senders with equal fees take turns. The cost grows with the senders and the block. */
+    /** The order while version 2 waits: senders with equal fees take turns. The cost grows with the senders and the block. */
     List<Transaction> inTurns(Collection<SenderQueue> senders) {
         List<Turn> firsts = new ArrayList<>(senders.size());
         for (SenderQueue queue : senders) {
@@ -140,22 +154,38 @@ final class Selection {
      */
     private @Nullable PooledTransaction take(PooledTransaction entry) {
         Transaction transaction = entry.transaction();
-        // The size of a block already limits the work of coin payments.
-        int work = transaction instanceof AssetTransaction ? Workload.of(transaction) : 0;
-        if (transaction.size() > roomBytes || work > roomWork) {
+        if (transaction.size() > roomBytes) {
             tooLarge++;
             return null;
         }
-        roomWork -= work;
-        if (Projection.apply(transaction, context, state).isPresent()) {
-            if (transaction instanceof AssetTransaction) {
-                failed.add(entry);
-            }
+        // The size of a block already limits the work of coin payments.
+        boolean isApplied = transaction instanceof AssetTransaction assets
+                ? applyWithinLimits(entry, assets)
+                : Projection.apply(transaction, context, state).isEmpty();
+        if (!isApplied) {
             return null;
         }
         tooLarge = 0;
         chosen.add(transaction);
         roomBytes -= transaction.size();
         return entry.queue().pending(entry.nonce() + 1);
+    }
+
+    private boolean applyWithinLimits(PooledTransaction entry, AssetTransaction transaction) {
+        int work = Workload.of(transaction);
+        if (work > roomWork
+                || failedWork >= (entry.hasSucceeded() ? MAX_FAILED_WORK : FAILURE_ALLOWANCE)
+                || !calendarLoad.hasRoomFor(transaction)) {
+            return false;
+        }
+        Optional<Rejection> failure = Projection.apply(transaction, context, state);
+        if (failure.isPresent()) {
+            failedWork += Workload.spent(transaction, failure);
+            failed.add(entry);
+            return false;
+        }
+        roomWork -= work;
+        calendarLoad.add(transaction);
+        return true;
     }
 }

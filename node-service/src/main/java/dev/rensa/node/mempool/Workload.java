@@ -3,6 +3,9 @@ package dev.rensa.node.mempool;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.Rejection;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The work of applying transactions, in units of about one transfer. Size is no measure of it, because a short
@@ -10,7 +13,7 @@ import dev.rensa.protocol.transaction.Transaction;
  */
 final class Workload {
 
-    /** The most that a leader spends on one block, failed transactions included: about 25,000 issues. */
+    /** The most that a leader spends on the transactions of one block: about 25,000 issues. */
     static final int OF_A_BLOCK = 50_000;
 
     /** Under a cap an issue sums the calendar too, but all issues of an asset read the same entries. */
@@ -21,10 +24,22 @@ final class Workload {
     private Workload() {}
 
     static int of(Transaction transaction) {
+        return of(transaction, Integer.MAX_VALUE);
+    }
+
+    /** The work that an attempt took. The operations after a failing one never ran. */
+    static int spent(Transaction transaction, Optional<Rejection> failure) {
+        return failure.isEmpty()
+                ? of(transaction)
+                : of(transaction, failure.map(Rejection::operation).orElse(-1) + 1);
+    }
+
+    private static int of(Transaction transaction, int maxOperations) {
         int units = 1;
         if (transaction instanceof AssetTransaction assets) {
-            for (AssetOperation operation : assets.operations()) {
-                units += switch (operation) {
+            List<AssetOperation> operations = assets.operations();
+            for (int i = 0; i < Math.min(operations.size(), maxOperations); i++) {
+                units += switch (operations.get(i)) {
                     case AssetOperation.Certify _ -> CERTIFY;
                     case AssetOperation.Issue _ -> ISSUE;
                     default -> 1;

@@ -14,6 +14,8 @@
 /// **Checks have budgets, because transactions can be free.** Offers, rechecks and selection each get a
 /// `Workload`. An offer beyond the budget or behind a nonce gap is accepted unchecked. Refusing it would leave a
 /// gap on nodes that are a block behind. Selection applies everything again, so no block depends on a check here.
+/// An attempt is charged only for the operations that ran. Failures pay no fee, so in selection they have an
+/// allowance of their own and cannot use up the work of a block.
 ///
 /// **A failing transaction is dropped, not parked.** Parked transactions would have to be checked after every
 /// block. All nodes recheck in turns after each block and tick, and a leader drops what fails in its draft. The

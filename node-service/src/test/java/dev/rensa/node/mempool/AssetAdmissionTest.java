@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Define;
@@ -89,7 +90,7 @@ class AssetAdmissionTest {
 
     @Test
     void shouldAcceptUncheckedWhatExceedsTheBudgetButNotPromiseItInADryRun() {
-        Transaction failing = pool.free(HANAKO, 0, hundred(redeem(6)));
+        Transaction failing = pool.free(HANAKO, 0, PointsPool.failingAt(99));
         for (int spent = 0; spent < Projections.OFFERS_PER_ROUND; spent += Workload.of(failing)) {
             pool.mempool.tryOut(failing);
         }
@@ -165,6 +166,39 @@ class AssetAdmissionTest {
         assertThat(pool.listener.evicted)
                 .extracting(it -> it.transaction().nonce())
                 .containsExactly(10L, 9L, 8L, 7L, 6L, 5L);
+    }
+
+    @Test
+    void shouldEvictQueuedFreeTransactionsForAPendingOneAndNeverTheReverse() {
+        int size = pool.free(TARO, 0).size();
+        pool = new PointsPool(new MempoolLimits(20L * size, 100, 100, 1_000), 4 << 20);
+        List<PublicKey> holders = pool.holders(11);
+        // Nonce 1 is pending at first, and queued once nonce 0 has expired.
+        pool.pending(signed(pool.body(holders.getFirst(), 0).withValidUntilMillis(pool.timeMillis)));
+        Transaction demoted = pool.pending(pool.free(holders.getFirst(), 1));
+        pool.timeMillis++;
+        pool.mempool.tick(0);
+        holders.subList(1, 10).forEach(holder -> pool.admit(pool.free(holder, 1)));
+
+        for (int nonce = 0; nonce < 10; nonce++) {
+            pool.pending(pool.free(HANAKO, nonce));
+        }
+
+        assertThat(pool.mempool.contains(demoted.id())).isFalse();
+        assertThat(refusal(pool.free(holders.getLast(), 1)).reason()).isEqualTo(RejectionReason.MEMPOOL_FULL);
+        assertThat(pool.mempool.view().pending()).isEqualTo(10);
+    }
+
+    @Test
+    void shouldChargeOnlyTheOperationsThatRan() {
+        Transaction failing = pool.free(HANAKO, 0, PointsPool.failingAt(0));
+
+        for (int offers = 0; offers < 100; offers++) {
+            assertThat(refusal(failing).reason()).isEqualTo(RejectionReason.INSUFFICIENT_LOT);
+        }
+
+        assertThat(pool.mempool.tryOut(pool.free(TARO, 0, hundred(certify()))).admission())
+                .isEqualTo(new Admission.Pending());
     }
 
     @Test

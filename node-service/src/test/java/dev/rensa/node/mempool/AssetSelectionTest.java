@@ -12,8 +12,13 @@ import static dev.rensa.node.mempool.PointsPool.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.node.mempool.RecordingListener.Eviction;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +131,45 @@ class AssetSelectionTest {
         Transaction payment = pool.pending(pool.free(HANAKO, 0, redeem(1)));
 
         assertThat(pool.select()).hasSize(24 + 1).contains(payment);
+    }
+
+    @Test
+    void shouldKeepTheWorkOfABlockForTransactionsThatSucceed() {
+        List<PublicKey> holders = pool.holders(30);
+        Transaction honest = pool.pending(pool.free(HANAKO, 0, hundred(certify())));
+        Transaction probe = pool.free(TARO, 0, PointsPool.failingAt(99));
+        for (int spent = 0; spent < Projections.OFFERS_PER_ROUND; spent += Workload.of(probe)) {
+            pool.mempool.tryOut(probe);
+        }
+        for (PublicKey holder : holders) {
+            pool.pending(signed(pool.body(holder, 0, PointsPool.failingAt(99)).withFee(Amount.ofMon(1_000))));
+        }
+
+        assertThat(pool.select()).containsExactly(honest);
+        assertThat(pool.listener.evicted).as("failures within the allowance").hasSize(13);
+    }
+
+    @Test
+    void shouldKeepABlockWithinTheLimitOfAssets() {
+        pool.chain.fund(CAFE, Amount.ofCoins(5_000).mon());
+        for (int nonce = 1; nonce <= 42; nonce++) {
+            AssetOperation[] definitions = new AssetOperation[nonce == 41 ? 96 : nonce == 42 ? 1 : 100];
+            String prefix = "A" + nonce + "X";
+            Arrays.setAll(definitions, i -> new AssetOperation.Define(PointsPool.definition(prefix + i), ""));
+            pool.pending(signed(pool.body(CAFE, nonce, definitions).withFee(Amount.ofCoins(100))));
+        }
+
+        assertThat(pool.select()).hasSize(41);
+    }
+
+    @Test
+    void shouldKeepTheOrderOfRules1WhileOnlyCoinPaymentsWait() {
+        pool.chain.fund(TARO, 1_000);
+        Transaction first = pool.pending(Offers.from(pool.chain, CAFE).nonce(1).build());
+        Transaction second = pool.pending(Offers.from(pool.chain, CAFE).nonce(2).build());
+        Transaction other = pool.pending(Offers.from(pool.chain, TARO).build());
+
+        assertThat(pool.select()).containsExactly(first, second, other);
     }
 
     @Test

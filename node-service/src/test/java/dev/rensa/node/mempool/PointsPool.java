@@ -23,6 +23,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A mempool under rules 2 whose ledger has the asset POINT. Hanako has 500 points and no coins. */
 public final class PointsPool {
@@ -110,6 +111,25 @@ public final class PointsPool {
             throw new AssertionError(admission);
         }
         return transaction;
+    }
+
+    /** Accounts that the ledger knows, with 1 point and 1,000 mon each. */
+    List<PublicKey> holders(int count) {
+        List<PublicKey> keys = IntStream.range(0, count)
+                .mapToObj(i -> Offers.key("holder" + i))
+                .toList();
+        for (PublicKey key : keys) {
+            chain.fund(key, 1_000);
+            mine(free(CAFE, chain.account(CAFE).nextNonce(), issue(key, 1)));
+        }
+        return keys;
+    }
+
+    /** A hundred costly operations, of which one fails. */
+    static AssetOperation[] failingAt(int position) {
+        AssetOperation[] operations = hundred(certify());
+        operations[position] = redeem(CAP);
+        return operations;
     }
 
     public void mine(Transaction... transactions) {
