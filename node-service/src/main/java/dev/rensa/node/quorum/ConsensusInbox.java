@@ -83,11 +83,12 @@ final class ConsensusInbox {
     }
 
     /**
-     * A proposal is passed on before it is judged. A released validator disconnects the sender of bytes that it cannot decode,
-     * so a malicious leader could otherwise cut the links between honest validators.
+     * A proposal is passed on before it is judged. A validator disconnects the sender of bytes that it cannot decode or
+     * that exceed its limits, so a malicious leader could otherwise cut the links between honest validators.
      */
-    private static boolean canRead(PeerLink link, Block block) {
+    private boolean canRead(PeerLink link, Block block) {
         return block.header().version() <= link.info().knownRules()
+                && block.transactionBytes() <= chain.genesis().maxBlockBytes()
                 && (QuorumPeers.isUpgraded(link)
                         || block.transactions().stream().allMatch(CoinTransaction.class::isInstance));
     }

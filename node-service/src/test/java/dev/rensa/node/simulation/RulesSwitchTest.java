@@ -16,8 +16,10 @@ import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.quorum.Proposal;
 import dev.rensa.protocol.quorum.VoteKind;
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +200,16 @@ class RulesSwitchTest {
 
         assertThat(scene.ask(request)).anyMatch(Message.CompactBlock.class::isInstance);
         assertThat(old.takeHeard()).allMatch(ConsensusMessages::isOfRules1);
+    }
+
+    @Test
+    void shouldPassOnNoProposalAboveTheSizeLimit() {
+        Transaction payment = scene.peer.payment(node, Amount.ofMon(1));
+        int tooMany = node.chain().genesis().maxBlockBytes() / payment.size() + 1;
+        Block block = scene.propose(scene.block(0, Collections.nCopies(tooMany, payment)));
+
+        assertThat(scene.ask(ConsensusMessages.getProposal(block.hash())))
+                .noneMatch(Message.CompactBlock.class::isInstance);
     }
 
     private ScriptedValidator releasedFollower() {
