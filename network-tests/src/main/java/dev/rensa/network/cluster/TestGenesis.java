@@ -1,5 +1,6 @@
 package dev.rensa.network.cluster;
 
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.genesis.Allocation;
 import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.genesis.QuorumRules;
@@ -44,7 +45,7 @@ public final class TestGenesis {
     }
 
     /**
-     * A network of validators.
+     * A network of validators under rules 2, like a new one.
      *
      * @param validators how many, with the keys of {@link ValidatorKeys}
      * @param spacingMillis least time between blocks
@@ -67,7 +68,7 @@ public final class TestGenesis {
                 maxBlockBytes,
                 Amount.ZERO,
                 allocations(accounts),
-                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000)));
+                Optional.of(new QuorumRules(ValidatorKeys.first(validators), 60_000, RulesVersion.ASSETS)));
     }
 
     private static List<Allocation> allocations(List<FundedAccount> accounts) {

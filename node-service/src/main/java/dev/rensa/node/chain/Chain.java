@@ -2,36 +2,22 @@ package dev.rensa.node.chain;
 
 import dev.rensa.node.chain.block.BlockEntry;
 import dev.rensa.node.chain.block.BlockOutcome;
-import dev.rensa.node.chain.block.BlockState;
-import dev.rensa.node.chain.block.BranchTip;
 import dev.rensa.node.chain.block.ChainChange;
-import dev.rensa.node.chain.block.ChainHead;
 import dev.rensa.node.chain.block.CheckedBlock;
 import dev.rensa.node.chain.block.HeaderTemplate;
 import dev.rensa.node.chain.block.PreparedBlock;
-import dev.rensa.node.chain.block.TransactionPosition;
 import dev.rensa.node.chain.block.UncheckedBlock;
 import dev.rensa.node.chain.state.BackgroundWork;
-import dev.rensa.node.chain.state.CommittedState;
 import dev.rensa.node.chain.storage.ChainStorage;
-import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.HeaderRecord;
 import dev.rensa.node.chain.storage.StorageException;
-import dev.rensa.node.chain.storage.StorageReader;
-import dev.rensa.node.chain.storage.WriteGuard;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.genesis.Genesis;
-import dev.rensa.protocol.state.StateEntry;
-import dev.rensa.protocol.state.StateKey;
-import dev.rensa.protocol.state.StateReader;
 import dev.rensa.protocol.verdict.Rejection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The ledger of one node. It validates headers and blocks, follows the best branch, and serves reads.
@@ -40,27 +26,16 @@ import java.util.function.Function;
  * {@link ChainView}. A {@link StorageException} from a modifying method is a local failure. All later writes fail, and
  * the process should exit and reopen the storage.
  */
-public final class Chain implements ChainView {
+public final class Chain extends StoredChain {
 
     /** How far a block may be dated ahead of the validating node's clock: R-H6 of docs/protocol.md. */
     public static final long MAX_FUTURE_MILLIS = ProofOfWork.MAX_FUTURE_MILLIS;
 
-    private final Genesis genesis;
-    private final BlockHash networkHash;
     private final Consensus consensus;
     private final HeaderRules headerRules;
     private final BodyRules bodyRules;
-    private final HeaderTree headers;
-    private final BlockBodies bodies;
-    private final Ledger ledger;
-    private final BestBranch bestBranch;
-    private final StateImport imports;
-    private final ForkChoice forkChoice;
     private final BodyIntake bodyIntake;
     private final SnapshotInstaller installer;
-    private final BranchQueries branches;
-
-    private final WriteGuard guard = new WriteGuard();
 
     private Chain(
             Genesis genesis,
@@ -69,22 +44,13 @@ public final class Chain implements ChainView {
             int maxReorganisationDepth,
             BackgroundWork work,
             Consensus consensus) {
-        this.genesis = genesis;
+        super(genesis, block0.hash(), storage, maxReorganisationDepth, work);
         this.consensus = consensus;
-        this.networkHash = block0.hash();
         this.headerRules = new HeaderRules(genesis, consensus);
-        this.bodyRules = new BodyRules(genesis, Genesis.networkId(networkHash));
-        this.headers = new HeaderTree(storage);
-        this.bodies = new BlockBodies(storage);
-        HeaderRecord head = storedTip(storage, Ledger.HEAD_KEY);
-        this.ledger = new Ledger(genesis, storage, headers, head, maxReorganisationDepth, work);
-        this.bestBranch = new BestBranch(storage, headers, storedTip(storage, BestBranch.TIP_KEY), head);
-        this.imports = new StateImport(storage, headers, bestBranch, guard);
-        this.forkChoice = new ForkChoice(storage, headers, bodies, ledger, bestBranch, imports, maxReorganisationDepth);
+        this.bodyRules = new BodyRules(genesis, Genesis.networkId(block0.hash()));
         this.bodyIntake = new BodyIntake(headers, bodies, bodyRules, ledger, bestBranch, forkChoice);
         this.installer = new SnapshotInstaller(
                 genesis, storage, headers, ledger, bestBranch, forkChoice, bodyIntake, imports, guard);
-        this.branches = new BranchQueries(headers, ledger, bestBranch);
         if (!imports.isUnderWay()) {
             ledger.restoreStates();
             forkChoice.returnToMissingRoot();
@@ -121,14 +87,6 @@ public final class Chain implements ChainView {
             // Finish a long move of the head that a crash interrupted.
         }
         return chain;
-    }
-
-    private HeaderRecord storedTip(StorageReader storage, byte[] key) {
-        byte[] hash = storage.get(Column.META, key);
-        if (hash == null) {
-            throw new StorageException("the store is damaged: it has no tip");
-        }
-        return headers.require(BlockHash.of(hash));
     }
 
     /**
@@ -304,128 +262,5 @@ public final class Chain implements ChainView {
         HeaderRecord parent = headers.require(ledger.head().hash());
         long earliest = HeaderRules.earliestMillis(parent.header().version(), parent, headers::require);
         return Math.max(0, earliest - MAX_FUTURE_MILLIS - nowMillis);
-    }
-
-    @Override
-    public Genesis genesis() {
-        return genesis;
-    }
-
-    @Override
-    public BlockHash networkHash() {
-        return networkHash;
-    }
-
-    @Override
-    public ChainHead head() {
-        return ledger.head();
-    }
-
-    @Override
-    public ChainHead bestHeader() {
-        return bestBranch.tip().entry().asHead();
-    }
-
-    @Override
-    public Optional<BlockEntry> find(BlockHash hash) {
-        return Optional.ofNullable(headers.peek(hash)).map(HeaderRecord::entry);
-    }
-
-    @Override
-    public Optional<BlockHash> canonicalHash(long height) {
-        return height < 0 ? Optional.empty() : Optional.ofNullable(ledger.canonicalHash(height));
-    }
-
-    @Override
-    public Optional<Block> block(BlockHash hash) {
-        return Optional.ofNullable(headers.peek(hash)).map(bodies::find);
-    }
-
-    @Override
-    public Optional<byte[]> storedBody(BlockHash hash) {
-        return Optional.ofNullable(bodies.stored(hash));
-    }
-
-    @Override
-    public Optional<TransactionPosition> position(TransactionId id) {
-        return ledger.position(id);
-    }
-
-    @Override
-    public StateEntry entry(StateKey key) {
-        return ledger.state().entry(key);
-    }
-
-    @Override
-    public StateReader stateForWriter() {
-        return ledger.state()::entryForWriter;
-    }
-
-    @Override
-    public AccountAtHead accountAtHead(PublicKey key) {
-        return ledger.accountAtHead(key);
-    }
-
-    @Override
-    public <T> Optional<T> atHead(Function<HeadState, T> reading) {
-        return ledger.atHead(reading);
-    }
-
-    @Override
-    public Optional<BlockEntry> bestAt(long height) {
-        BlockHash hash = height < 0 || height > bestHeader().height() ? null : bestBranch.hashAt(height);
-        return hash == null ? Optional.empty() : find(hash);
-    }
-
-    @Override
-    public long baseHeight() {
-        return ledger.baseHeight();
-    }
-
-    @Override
-    public boolean isImporting() {
-        return imports.isUnderWay();
-    }
-
-    @Override
-    public boolean isBaseContested() {
-        return forkChoice.isBaseContested();
-    }
-
-    @Override
-    public List<CommittedState> committedStates() {
-        return ledger.committedStates();
-    }
-
-    @Override
-    public List<BlockHash> locator() {
-        return bestBranch.locator();
-    }
-
-    @Override
-    public List<BlockHeader> headersAfter(List<BlockHash> locator, int limit) {
-        return branches.headersAfter(locator, limit);
-    }
-
-    @Override
-    public MissingRange missing() {
-        return bestBranch.missing();
-    }
-
-    @Override
-    public List<BlockEntry> missingBodies(long from, long to) {
-        return bestBranch.missingBodies(from, to);
-    }
-
-    @Override
-    public List<BranchTip> branchTips() {
-        return branches.branchTips();
-    }
-
-    /** Why a block is invalid; empty for one that is not, or is unknown. */
-    public Optional<Rejection> rejectionOf(BlockHash block) {
-        return find(block)
-                .filter(entry -> entry.state() == BlockState.INVALID)
-                .map(entry -> forkChoice.rejectionOf(block));
     }
 }

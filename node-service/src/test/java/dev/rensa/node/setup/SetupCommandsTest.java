@@ -10,7 +10,6 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
-import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -31,8 +30,6 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -221,7 +217,7 @@ class SetupCommandsTest {
             for (int i = 0; i < 12; i++) {
                 busy.mineOne();
             }
-            HttpServer node = serve(busy);
+            HttpServer node = ServedChain.serve(busy);
             try {
                 String url = "http://127.0.0.1:" + node.getAddress().getPort();
                 assertThat(run("genesis", "--name", "copy", "--accounts-of", url))
@@ -282,7 +278,7 @@ class SetupCommandsTest {
                 QuorumRules.TARGET,
                 PublicKey.fromHex("07".repeat(32)),
                 2);
-        HttpServer node = serve(source, 1, new Block(header, define).toBytes());
+        HttpServer node = ServedChain.serve(source, 1, new Block(header, define).toBytes());
         try {
             String url = "http://127.0.0.1:" + node.getAddress().getPort();
             run("genesis", "--name", "copy", "--accounts-of", url);
@@ -310,37 +306,6 @@ class SetupCommandsTest {
     }
 
     /** The answers that the command asks a node for. */
-    private static HttpServer serve(BusyNode busy) throws IOException {
-        long height = busy.chain().head().height();
-        ByteWriter blocks = new ByteWriter(1 << 16);
-        for (long h = 1; h <= height; h++) {
-            Block block = busy.chain()
-                    .block(busy.chain().canonicalHash(h).orElseThrow())
-                    .orElseThrow();
-            blocks.writeBytes(block.toBytes());
-        }
-        return serve(busy.chain().genesis(), height, blocks.toBytes());
-    }
-
-    private static HttpServer serve(Genesis genesis, long height, byte[] blocks) throws IOException {
-        Map<String, byte[]> answers = Map.of(
-                "/genesis",
-                GenesisDocument.of(genesis).toJson().getBytes(StandardCharsets.UTF_8),
-                "/status",
-                ("{\"height\": " + height + "}").getBytes(StandardCharsets.UTF_8),
-                "/chain/raw",
-                blocks);
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            byte[] answer = answers.get(exchange.getRequestURI().getPath());
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
-            exchange.close();
-        });
-        server.start();
-        return server;
-    }
-
     private int run(String... arguments) {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         if (arguments[0].equals("genesis") && !all.contains("--directory")) {

@@ -143,6 +143,17 @@ final class PointsTraffic {
         return chain.entries(keys);
     }
 
+    /** What the indexes list: all assets, and the lots and standings of each holder. */
+    static List<StateEntry> indexed(Chain chain) {
+        return chain.atHead(state -> {
+                    List<StateEntry> listed = new ArrayList<>(state.assets("", 100));
+                    HOLDERS.forEach(
+                            holder -> listed.addAll(state.holdings(holder.publicKey(), null, new byte[0], 100)));
+                    return listed;
+                })
+                .orElseThrow();
+    }
+
     private static Stream<LotKey> lots() {
         return HOLDERS.stream()
                 .flatMap(holder -> LAST_DAYS.stream().map(day -> new LotKey(holder.publicKey(), ID, day)));

@@ -2,7 +2,10 @@ package dev.rensa.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.node.chain.Chain;
 import dev.rensa.node.snapshot.SnapshotProgress.State;
+import dev.rensa.protocol.block.RulesVersion;
+import dev.rensa.protocol.state.Lot;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
@@ -41,6 +44,32 @@ class SnapshotSimulationTest {
             world.settle();
             world.checkEverything();
         });
+    }
+
+    @Test
+    void shouldJoinWithTheLotsIndexesAndTotalsOfAssets() {
+        World world = World.ofValidators(1, 1, RulesVersion.ASSETS);
+        world.network().start();
+        world.addNodes(1).payPointsEvery(2_000).runFor(50_000);
+        world.settle();
+        Chain source = world.nodes().getFirst().chain();
+        long lastPoints = source.head().height();
+        for (int block = 0; block <= 4 * INTERVAL; block++) {
+            world.nextFinalMillis();
+        }
+
+        SimulatedNode joiner = world.addJoiner();
+        world.runFor(20_000);
+        world.settle();
+
+        assertThat(joiner.chain().baseHeight()).isGreaterThan(lastPoints);
+        assertThat(PointsTraffic.entries(joiner.chain())).isEqualTo(PointsTraffic.entries(source));
+        assertThat(PointsTraffic.indexed(joiner.chain()))
+                .hasAtLeastOneElementOfType(Lot.class)
+                .isEqualTo(PointsTraffic.indexed(source));
+        assertThat(PointsTraffic.totals(joiner.chain()))
+                .isEqualTo(PointsTraffic.totals(source))
+                .matches(totals -> totals.expired() > 0);
     }
 
     @Test
