@@ -3,8 +3,6 @@ package dev.rensa.client;
 import dev.rensa.client.error.NotFinalException;
 import dev.rensa.client.error.PaymentFailedException;
 import dev.rensa.client.error.PayoutIncompleteException;
-import dev.rensa.client.error.RefusalException;
-import dev.rensa.client.error.RensaException;
 import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.http.RetryPauses;
@@ -102,7 +100,7 @@ final class WalletCalls {
         return new PayoutSummary(http.json(call.waitFor(hold)).object("payout"));
     }
 
-    private record Waited<T>(T last, @Nullable RensaException failure) {}
+    private record Waited<T>(T last, @Nullable RuntimeException failure) {}
 
     /** The request was accepted, so a failure to read it must not reach the caller as "nothing happened". */
     private static <T> Waited<T> await(T accepted, RetryPauses time, Predicate<T> ended, Function<Duration, T> read) {
@@ -113,7 +111,7 @@ final class WalletCalls {
                 waited = new Waited<>(read.apply(hold(time.left())), null);
             } catch (WalletUnavailableException e) {
                 waited = new Waited<>(waited.last(), e);
-            } catch (RefusalException e) {
+            } catch (RuntimeException e) {
                 return new Waited<>(waited.last(), e);
             }
             // A wallet may ignore the preference, and must not be asked without a pause then.

@@ -23,7 +23,9 @@ import dev.rensa.client.view.AccessKey;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentState;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,20 @@ class SendingTest {
             assertThat(e.idempotencyKey()).contains(order.idempotencyKey());
             assertThat(e).hasCauseInstanceOf(RefusalException.class);
         });
+    }
+
+    @Test
+    void shouldNotHideAPaymentBehindAFailureOfTheTokenSupplier() {
+        Deque<String> tokens = new ArrayDeque<>();
+        try (Rensa client = wallet.client().bearerToken(tokens::remove).build()) {
+            tokens.add("only one");
+            wallet.answers(LOST);
+            assertThatThrownBy(order(client)::send).isInstanceOf(UnknownOutcomeException.class);
+
+            tokens.add("only one");
+            wallet.answers(payment("submitted"));
+            assertThatThrownBy(order(client)::sendAndWait).isInstanceOf(NotFinalException.class);
+        }
     }
 
     @Test

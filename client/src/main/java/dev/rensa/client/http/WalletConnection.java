@@ -32,6 +32,7 @@ public final class WalletConnection implements AutoCloseable {
     private final Duration retryTime;
     private final HttpClient http;
     private final boolean ownsClient;
+    private volatile boolean closed;
 
     /**
      * Creates one. {@code Rensa.builder} is the usual way.
@@ -130,6 +131,7 @@ public final class WalletConnection implements AutoCloseable {
     /** Closes its own HTTP client after running calls have ended. On Java 17 the garbage collector does that. */
     @Override
     public void close() {
+        closed = true;
         if (ownsClient && (Object) http instanceof AutoCloseable) {
             try {
                 // Unlike close, this does not wait for open event streams. Java 17 has neither method.
@@ -161,12 +163,18 @@ public final class WalletConnection implements AutoCloseable {
                                     call + " failed: " + failure.getMessage(), call.key(), failure.getCause())
                             : failure.unchanged(call);
                 }
+            } catch (RuntimeException e) {
+                // For example, the supplier of tokens failed before a repetition.
+                throw inDoubt ? new UnknownOutcomeException(call + " could not be repeated", call.key(), e) : e;
             }
         }
     }
 
     /** The JDK's own time limit ends with the headers, so this one waits for the body as well. */
     private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success) throws FailedAttempt {
+        if (closed) {
+            throw new IllegalStateException("this client of Rensa is closed");
+        }
         CompletableFuture<HttpResponse<Attempt<T>>> answer = http.sendAsync(request(call), head -> {
             if (head.statusCode() / 100 == 2) {
                 return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);

@@ -58,7 +58,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +72,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The library against a real wallet, on the network of its own JUnit extension. */
 @RensaTest
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(LibraryIT.ThisCheckout.class)
 class LibraryIT {
 
@@ -85,8 +89,33 @@ class LibraryIT {
 
     private final RensaNetwork network = RensaNetwork.shared();
     private final Rensa rensa = network.client();
-    private final RensaWallet hanako = network.newWallet("hanako");
     private final ReceiptVerifier verifier = ReceiptVerifier.of(rensa.genesis());
+    private final String gift = network.newSymbol("GIFT");
+    private final String bonus = network.newSymbol("BONUS");
+    private final Quantity stamp = Quantity.of(1, network.newSymbol("STAMP"));
+    private RensaWallet cafe;
+    private RensaWallet hanako;
+
+    /** Each wait for finality takes a second, so the tests share their issuer. */
+    @BeforeAll
+    void defineAssets(RensaWallet funded) {
+        cafe = funded;
+        cafe.perform(
+                        Operation.define(NewAsset.of(gift, "Gift")
+                                .decimals(2)
+                                .cap("100.5")
+                                .offset(TOKYO)
+                                .membersOnly()
+                                .controllable()),
+                        Operation.define(NewAsset.of(bonus, "Bonus").notTransferable()),
+                        Operation.define(NewAsset.of(stamp.asset(), "Stamp")))
+                .sendAndWait();
+    }
+
+    @BeforeEach
+    void newCustomer() {
+        hanako = network.newWallet("hanako");
+    }
 
     @Test
     void shouldPayCoinsOnceAndFindThemInListsAndBooks(RensaWallet shop) {
@@ -133,17 +162,9 @@ class LibraryIT {
     }
 
     @Test
-    void shouldCarryOutEveryOperation(RensaWallet cafe) {
-        String gift = network.newSymbol("GIFT");
+    void shouldCarryOutEveryOperation() {
         RensaWallet card = network.newWallet("new card");
         Quantity one = Quantity.of(1, gift);
-        cafe.define(NewAsset.of(gift, "Gift")
-                        .decimals(2)
-                        .cap("100.5")
-                        .offset(TOKYO)
-                        .membersOnly()
-                        .controllable())
-                .sendAndWait();
         LocalDate lastDay = rensa.assets().get(gift).today().plusDays(3);
 
         cafe.perform(
@@ -167,8 +188,8 @@ class LibraryIT {
                     assertThat(e.operation()).hasValue(0);
                 });
 
-        cafe.perform(Operation.reclaim(one, hanako.address(), card.address())).sendAndWait();
         cafe.perform(
+                        Operation.reclaim(one, hanako.address(), card.address()),
                         Operation.reclaimAll(gift, hanako.address(), card.address()),
                         Operation.unfreeze(gift, hanako.address()),
                         Operation.handOver(gift, card.address()))
@@ -180,17 +201,15 @@ class LibraryIT {
     }
 
     @Test
-    void shouldPayOutPointsAndProveTheirStatement(RensaWallet cafe) {
-        String bonus = network.newSymbol("BONUS");
-        cafe.define(NewAsset.of(bonus, "Bonus")).sendAndWait();
+    void shouldPayOutPointsAndProveTheirStatement() {
         rensa.assets().setValidity(bonus, DefaultValidity.days(2));
         LocalDate first = rensa.assets().get(bonus).today();
         byte[] table = ("recipient,quantity\n" + hanako.address() + ",200\n").getBytes(StandardCharsets.UTF_8);
 
+        cafe.payout(table, "text/csv").asset(bonus).issuingForever().send();
         PayoutSummary payout = cafe.payout(List.of(PayoutEntry.of(Quantity.of(300, bonus), hanako.address())))
                 .issuing()
                 .sendAndWait();
-        cafe.payout(table, "text/csv").asset(bonus).issuingForever().sendAndWait();
         hanako.redeem(Quantity.of(120, bonus), cafe.address()).sendAndWait();
         network.moveClock(Duration.ofDays(5));
         String proof = rensa.payments()
@@ -214,8 +233,7 @@ class LibraryIT {
     }
 
     @Test
-    void shouldTellAShopByStreamAndByWebhook(RensaWallet cafe) throws IOException, InterruptedException {
-        Quantity stamp = Quantity.of(1, network.newSymbol("STAMP"));
+    void shouldTellAShopByStreamAndByWebhook() throws IOException, InterruptedException {
         EventSelection selection = EventSelection.receivedFinal().wallet(hanako.id());
         BlockingQueue<RensaEvent> delivered = new LinkedBlockingQueue<>();
         HttpServer shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -235,7 +253,6 @@ class LibraryIT {
         try (EventSubscription events = rensa.events(selection)) {
             cafe.pay(Coins.of(2), hanako.address()).sendAndWait();
             RensaEvent coins = events.next(BOUND).orElseThrow();
-            cafe.define(NewAsset.of(stamp.asset(), "Stamp")).sendAndWait();
             cafe.issue(stamp, hanako.address()).send();
 
             try (EventSubscription resumed = rensa.events(selection, coins.id())) {
@@ -254,7 +271,8 @@ class LibraryIT {
     }
 
     @Test
-    void shouldKeepNamesAndHoldALargePaymentForApproval(RensaWallet shop) {
+    void shouldKeepNamesAndHoldALargePaymentForApproval() {
+        RensaWallet shop = network.newWallet("shop");
         RensaWallet customer = rensa.wallets().getOrCreate("顧客 1234");
         rensa.contacts().save("花子 & Co", customer.address(), "");
         rensa.connection()
