@@ -5,7 +5,7 @@ import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.Page;
 import dev.rensa.client.view.PaymentApproval;
 
-/** Payments that a policy holds for a second person. */
+/** Payments of coins and operations on assets that a policy holds for a second person. */
 public final class ApprovalDesk {
 
     private final WalletCalls calls;
@@ -31,7 +31,8 @@ public final class ApprovalDesk {
 
     /** Approves somebody else's request, which then becomes a payment. It needs the role approver. */
     public PaymentApproval approve(String id) {
-        return decide(id, "approve");
+        return new PaymentApproval(
+                calls.http.json(HttpCall.of("POST", "approvals", id, "approve").query("kind", "assets")));
     }
 
     /** Refuses a request. It needs the role approver. */
@@ -45,7 +46,8 @@ public final class ApprovalDesk {
     }
 
     private Page<PaymentApproval> list(JsonObject query) {
-        return calls.page(HttpCall.get("approvals"), query, "before", "approvals", PaymentApproval::new);
+        return calls.page(
+                HttpCall.get("approvals").query("asset", "all"), query, "before", "approvals", PaymentApproval::new);
     }
 
     private PaymentApproval decide(String id, String decision) {

@@ -47,6 +47,8 @@ public enum RefusalReason {
     TRANSFER_LIMIT,
     /** The amount exceeds the policy's limit for 24 hours. */
     DAY_LIMIT,
+    /** The policy has limits, but none for this asset. */
+    ASSET_NOT_ALLOWED,
     /** The policy does not permit this recipient. */
     RECIPIENT_NOT_ALLOWED,
     /** The amount needs an approval, for which this kind of request cannot wait. */

@@ -2,6 +2,7 @@ package dev.rensa.client.view;
 
 import dev.rensa.client.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,11 @@ public record PaymentApproval(JsonObject json) {
     /** Its state, such as {@code awaiting-approval}, {@code approved} or {@code refused}. */
     public String state() {
         return json.text("state");
+    }
+
+    /** What it would do with assets; empty for a payment of coins. */
+    public List<OperationDetails> operations() {
+        return json.list("operations", OperationDetails::new);
     }
 
     /** Who asked for the payment. */

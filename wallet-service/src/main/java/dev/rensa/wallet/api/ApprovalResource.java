@@ -1,14 +1,26 @@
 package dev.rensa.wallet.api;
 
+import dev.rensa.protocol.address.Address;
 import dev.rensa.wallet.api.caller.Caller;
+import dev.rensa.wallet.api.request.AssetLookup;
+import dev.rensa.wallet.api.request.AssetRequests;
 import dev.rensa.wallet.api.request.PaymentReader;
+import dev.rensa.wallet.api.request.RequestBodies;
 import dev.rensa.wallet.api.request.WalletInputs.PageCursor;
 import dev.rensa.wallet.api.request.WalletInputs.PageLimit;
 import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.AssetViews;
+import dev.rensa.wallet.api.view.OperationPresenter;
 import dev.rensa.wallet.api.view.PolicyViews;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.Approvals;
+import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.payment.TransferSubmitter;
 import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.HeldOperations;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.transfer.Acceptance;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -21,7 +33,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -35,15 +49,27 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "policies")
 public class ApprovalResource {
 
+    private static final String ASSETS = "assets";
+
     private final Approvals approvals;
     private final WalletLookup lookup;
     private final PaymentReader reader;
+    private final AssetLookup assets;
+    private final AssetRequests requests;
     private final Caller caller;
 
-    ApprovalResource(Approvals approvals, WalletLookup lookup, PaymentReader reader, Caller caller) {
+    ApprovalResource(
+            Approvals approvals,
+            WalletLookup lookup,
+            PaymentReader reader,
+            AssetLookup assets,
+            AssetRequests requests,
+            Caller caller) {
         this.approvals = approvals;
         this.lookup = lookup;
         this.reader = reader;
+        this.assets = assets;
+        this.requests = requests;
         this.caller = caller;
     }
 
@@ -59,10 +85,11 @@ public class ApprovalResource {
                     @Schema(description = "Filter by state")
                     @Nullable
                     String state,
+            @QueryParam("asset") @AssetLookup.ListedAssets @Nullable String asset,
             @QueryParam("before") @PageCursor @Nullable String before,
             @QueryParam("limit") @DefaultValue("100") @PageLimit int limit) {
 
-        List<Approval> page = approvals.list(state, caller.scope().sorted(), before, limit);
+        List<Approval> page = approvals.list(state, caller.scope().sorted(), assets.choice(asset), before, limit);
         return new PolicyViews.ApprovalList(
                 page.stream().map(this::view).toList(),
                 page.size() < limit ? null : page.getLast().id());
@@ -88,8 +115,13 @@ public class ApprovalResource {
     @APIResponse(responseCode = "200", description = "The approval, with the new transfer in `transferId`")
     @APIResponse(responseCode = "403", description = "same-person")
     @APIResponse(responseCode = "404", description = "unknown-approval")
-    @APIResponse(responseCode = "409", description = "decided, approval-expired, other-network or approval-restored")
-    @APIResponse(responseCode = "422", description = "insufficient-funds, " + WalletProblem.LIMIT_CODES)
+    @APIResponse(
+            responseCode = "409",
+            description = "decided, approval-expired, other-network, approval-restored or approval-of-assets")
+    @APIResponse(
+            responseCode = "422",
+            description =
+                    "insufficient-funds, expired, last-day-passed, asset-not-allowed, " + WalletProblem.LIMIT_CODES)
     @APIResponse(responseCode = "423", description = "locked")
     public PolicyViews.ApprovalView approveTransfer(
             @PathParam("approvalId") String approvalId,
@@ -98,13 +130,21 @@ public class ApprovalResource {
                     @Schema(
                             description = "Confirms that the original wallet did not pay this request, which was "
                                     + "restored from a backup")
-                    boolean unpaid) {
+                    boolean unpaid,
+            @QueryParam("kind")
+                    @Pattern(regexp = ASSETS)
+                    @Schema(description = "Confirms that the caller has seen the `operations`; needed only for assets")
+                    @Nullable
+                    String kind) {
 
-        return view(approvals.approve(
-                approvalId,
-                caller.actor(),
-                unpaid,
-                approval -> reader.transfer(lookup.wallet(approval.wallet()), approval)));
+        return view(approvals.approve(approvalId, caller.actor(), unpaid, kind != null, this::prepare));
+    }
+
+    private PreparedTransfer prepare(Approval approval) {
+        Wallet wallet = lookup.wallet(approval.wallet());
+        return approval.operations() == null
+                ? reader.transfer(wallet, approval)
+                : requests.approved(wallet, approval, reader.body(approval));
     }
 
     @POST
@@ -134,18 +174,41 @@ public class ApprovalResource {
         return view(approval, reader);
     }
 
-    static PolicyViews.ApprovalView view(Approval approval, PaymentReader reader) {
+    /** The response to a request that a policy may hold for approval. */
+    static Response answer(TransferSubmitter.Result result, Presenter presenter, PaymentReader reader) {
+        return switch (result) {
+            case TransferSubmitter.Result.Accepted(Acceptance acceptance) ->
+                WalletTransferResource.accepted(acceptance, presenter);
+            case TransferSubmitter.Result.NeedsApproval(Approval approval) ->
+                Response.accepted(view(approval, reader))
+                        .header("Location", "/approvals/" + approval.id())
+                        .build();
+        };
+    }
+
+    private static PolicyViews.ApprovalView view(Approval approval, PaymentReader reader) {
+        RequestBodies.NewTransfer body = reader.body(approval);
+        HeldOperations held = approval.operations();
         return new PolicyViews.ApprovalView(
                 approval.id(),
                 approval.network(),
                 approval.wallet(),
                 approval.state(),
-                reader.body(approval),
+                body,
                 approval.requestedBy(),
                 approval.createdAtMillis(),
                 approval.decidedBy(),
                 approval.decidedAtMillis(),
                 approval.transferId(),
-                approval.restored());
+                approval.restored(),
+                held == null ? null : ASSETS,
+                held == null ? null : operations(held, Objects.requireNonNull(body.recipient())),
+                held != null && held.namesDeadline() ? held.order().validUntilMillis() : null);
+    }
+
+    /** The sender's stored address has the prefix of the approval's network, which may not be the present one. */
+    private static List<AssetViews.WalletOperationView> operations(HeldOperations held, String sender) {
+        Address address = Address.parse(sender, sender.substring(0, sender.lastIndexOf('1')));
+        return new OperationPresenter(address.prefix(), address.key(), address.key()).show(held.order());
     }
 }

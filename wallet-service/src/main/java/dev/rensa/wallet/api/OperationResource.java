@@ -3,14 +3,17 @@ package dev.rensa.wallet.api;
 import dev.rensa.wallet.api.caller.Caller;
 import dev.rensa.wallet.api.request.AssetBodies;
 import dev.rensa.wallet.api.request.AssetRequests;
+import dev.rensa.wallet.api.request.PaymentReader;
 import dev.rensa.wallet.api.request.RequestReader;
 import dev.rensa.wallet.api.request.WalletInputs;
 import dev.rensa.wallet.api.request.WalletLookup;
+import dev.rensa.wallet.api.view.PolicyViews;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferSubmitter;
+import dev.rensa.wallet.problem.WalletProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.NotNull;
@@ -23,8 +26,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,7 @@ public class OperationResource {
     private final TransferSubmitter transfers;
     private final WalletLookup lookup;
     private final AssetRequests requests;
+    private final PaymentReader reader;
     private final Presenter presenter;
     private final Caller caller;
 
@@ -45,11 +50,13 @@ public class OperationResource {
             TransferSubmitter transfers,
             WalletLookup lookup,
             AssetRequests requests,
+            PaymentReader reader,
             Presenter presenter,
             Caller caller) {
         this.transfers = transfers;
         this.lookup = lookup;
         this.requests = requests;
+        this.reader = reader;
         this.presenter = presenter;
         this.caller = caller;
     }
@@ -62,23 +69,28 @@ public class OperationResource {
             description =
                     "The wallet spends the lots that expire first. The result is a transfer of the kind `assets`. "
                             + "A problem names the position of its operation in `operation`.")
-    @APIResponseSchema(
-            value = Views.TransferView.class,
+    @APIResponse(
             responseCode = "202",
-            responseDescription = "The accepted transfer")
+            description = "The accepted transfer. If the policy requires approval, the approval with `state` "
+                    + "awaiting-approval",
+            content = @Content(schema = @Schema(oneOf = {Views.TransferView.class, PolicyViews.ApprovalView.class})))
     @APIResponse(responseCode = "400", description = "too-many-decimals, invalid-definition, invalid-address, …")
     @APIResponse(responseCode = "409", description = "no-assets or watch-only")
     @APIResponse(
             responseCode = "422",
             description = "unknown-asset, insufficient-funds, account-frozen, not-member, not-issuer, cap-exceeded, "
-                    + "last-day-passed, symbol-taken, idempotency-key-reused, asset-not-allowed, …")
+                    + "last-day-passed, symbol-taken, idempotency-key-reused, asset-not-allowed, "
+                    + WalletProblem.LIMIT_CODES + ", …")
     @APIResponse(responseCode = "423", description = "locked")
     public Response createOperations(
             @PathParam("id") String id,
             @HeaderParam(WalletInputs.IDEMPOTENCY_KEY) @WalletInputs.RequestKey @Nullable String key,
             @NotNull AssetBodies.NewOperations body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
-        PreparedTransfer transfer = requests.operations(wallet, body, key, caller.actor(), null);
-        return WalletTransferResource.accepted(transfers.accept(transfer), presenter);
+        PreparedTransfer transfer = requests.operations(wallet, body, key, caller.actor());
+        return ApprovalResource.answer(
+                transfers.submit(transfer, () -> reader.json(requests.envelope(transfer.request()))),
+                presenter,
+                reader);
     }
 }

@@ -28,7 +28,6 @@ import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.payment.PreparedTransfer;
 import dev.rensa.wallet.payment.TransferEditor;
 import dev.rensa.wallet.payment.TransferSubmitter;
-import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.Acceptance;
 import dev.rensa.wallet.transfer.Transfer;
@@ -117,13 +116,7 @@ public class WalletTransferResource {
             @NotNull RequestBodies.NewTransfer body) {
         Wallet wallet = lookup.payer(id, RequestReader.index(body.account()));
         PreparedTransfer transfer = reader.transfer(wallet, body, key, caller.actor());
-        return switch (transfers.submit(transfer, () -> reader.json(body))) {
-            case TransferSubmitter.Result.Accepted(Acceptance acceptance) -> accepted(acceptance, presenter);
-            case TransferSubmitter.Result.NeedsApproval(Approval approval) ->
-                Response.accepted(ApprovalResource.view(approval, reader))
-                        .header("Location", "/approvals/" + approval.id())
-                        .build();
-        };
+        return ApprovalResource.answer(transfers.submit(transfer, () -> reader.json(body)), presenter, reader);
     }
 
     @GET

@@ -1,9 +1,12 @@
 package dev.rensa.wallet.payment;
 
 import dev.rensa.service.http.ProblemException;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.policy.HeldOperations;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.problem.WalletProblem;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -42,11 +45,14 @@ final class ApprovalRequests {
     }
 
     /** Stores a transfer that a second person must approve. Returns empty if the policy needs no approval. */
-    Optional<Approval> createIfNeeded(TransferRequest request, Policy policy, Supplier<String> json) {
-        if (!policy.wantsApproval(request.order().cost().mon())) {
+    Optional<Approval> createIfNeeded(PreparedTransfer transfer, Policy policy, Supplier<String> json) {
+        TransferRequest request = transfer.request();
+        Spending spending = DailyLimit.spending(request.order());
+        if (!policy.wantsApproval(spending)) {
             return Optional.empty();
         }
-        rules.requireAllowed(policy, DailyLimit.spending(request.order()));
+        rules.requireAllowed(policy, spending);
+        AssetOrder assets = request.order().assets();
         Approval approval = new Approval(
                 UUID.randomUUID().toString(),
                 request.network().toHex(),
@@ -60,18 +66,17 @@ final class ApprovalRequests {
                 null,
                 null,
                 null,
-                false);
-        if (approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())) {
-            return Optional.of(approval);
-        }
-        Optional<Approval> concurrent = findEarlier(request);
-        if (concurrent.isEmpty()) {
-            throw new ProblemException(
-                    WalletProblem.TOO_MANY_APPROVALS,
-                    Approval.MAX_WAITING
-                            + " transfers of this wallet await approval, which is the limit: approve or refuse some "
-                            + "first");
-        }
-        return concurrent;
+                false,
+                assets == null ? null : new HeldOperations(assets, transfer.namesDeadline()));
+        return approvals.add(approval, clock.millis() - Approval.MAX_AGE.toMillis())
+                ? Optional.of(approval)
+                : Optional.of(findEarlier(request).orElseThrow(ApprovalRequests::tooMany));
+    }
+
+    private static ProblemException tooMany() {
+        return new ProblemException(
+                WalletProblem.TOO_MANY_APPROVALS,
+                Approval.MAX_WAITING
+                        + " transfers of this wallet await approval, which is the limit: approve or refuse some first");
     }
 }

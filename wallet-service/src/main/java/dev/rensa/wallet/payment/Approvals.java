@@ -3,6 +3,7 @@ package dev.rensa.wallet.payment;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.access.AuditLog;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
@@ -41,19 +42,22 @@ public final class Approvals {
     }
 
     /** A page, newest first. Without a state it has those that are waiting, or approved but not yet sent. */
-    public List<Approval> list(@Nullable String state, List<String> wallets, @Nullable String before, int limit) {
+    public List<Approval> list(
+            @Nullable String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
         return state == null
-                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), wallets, before, limit)
-                : store.list(state, wallets, before, limit);
+                ? store.listOpen(clock.millis() - Approval.MAX_AGE.toMillis(), wallets, choice, before, limit)
+                : store.list(state, wallets, choice, before, limit);
     }
 
     /**
      * Approves a request and creates its transfer. If the transfer is refused, the request stays approved.
      *
      * @param unpaid whether the approver confirms that the original wallet did not pay a restored request
+     * @param knowsAssets whether the approver expects operations on assets
      * @param reader prepares the stored request
      */
-    public Approval approve(String id, String actor, boolean unpaid, Function<Approval, PreparedTransfer> reader) {
+    public Approval approve(
+            String id, String actor, boolean unpaid, boolean knowsAssets, Function<Approval, PreparedTransfer> reader) {
         Approval requested = get(id);
         if (actor.equals(requested.requestedBy())) {
             throw new ProblemException(
@@ -61,6 +65,12 @@ public final class Approvals {
         }
         if (requested.transferId() != null) {
             return requested;
+        }
+        if (requested.operations() != null && !knowsAssets) {
+            throw new ProblemException(
+                    WalletProblem.APPROVAL_OF_ASSETS,
+                    "this request is for assets, not for coins: check its `operations`, then approve it with "
+                            + "?kind=assets");
         }
         requirePayable(requested, unpaid);
         audit.order(

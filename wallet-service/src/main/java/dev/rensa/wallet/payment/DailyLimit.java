@@ -1,5 +1,6 @@
 package dev.rensa.wallet.payment;
 
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.LostLeaseException;
@@ -7,7 +8,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.RequestTakenException;
 import dev.rensa.wallet.transfer.TransferRefusedException;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -18,11 +19,14 @@ final class DailyLimit {
     private DailyLimit() {}
 
     static Spending spending(Order order) {
-        return new Spending(order.recipient(), order.amount(), order.fee());
+        AssetOrder assets = order.assets();
+        return assets == null
+                ? new Spending(order.recipient(), order.amount(), order.fee())
+                : Spending.of(assets.wanted(), assets::definition, order.fee());
     }
 
     /** Waits for the writer, and releases the counted amount if it is certain that nothing was accepted. */
-    static <T> T awaitOrRelease(SpendingRules rules, Optional<String> counted, Supplier<CompletionStage<T>> command) {
+    static <T> T awaitOrRelease(SpendingRules rules, List<String> counted, Supplier<CompletionStage<T>> command) {
         try {
             return WriterReplies.await(command.get());
         } catch (TransferRefusedException | RejectedExecutionException | LostLeaseException | RequestTakenException e) {

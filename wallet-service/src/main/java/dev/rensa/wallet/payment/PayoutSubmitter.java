@@ -7,7 +7,7 @@ import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import jakarta.inject.Singleton;
-import java.util.Optional;
+import java.util.List;
 
 /** Checks a payout against its wallet's policy, and passes it to the writer. Thread-safe. */
 @Singleton
@@ -37,14 +37,11 @@ public final class PayoutSubmitter {
         WalletId wallet = request.from().wallet();
         String key = request.idempotencyKey();
         boolean isRepeated = payouts.isRepeated(request.network(), wallet, key);
-        if (!isRepeated) {
-            AssetPolicy.requireAllowed(rules.policy(wallet.value()), request.orders());
-        }
-        Optional<String> counted = isRepeated
-                ? Optional.empty()
+        List<String> counted = isRepeated
+                ? List.of()
                 : rules.passAll(
                         wallet.value(),
-                        request.orders().stream().map(DailyLimit::spending).toList(),
+                        request.orders().stream().flatMap(AssetPolicy::lines).toList(),
                         SpendingRules.name(
                                 "payout", request.network().toHex(), wallet.value(), key, request.requestHash()));
         Payouts.Accepted accepted =

@@ -7,12 +7,13 @@ import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.policy.Spending;
 import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import jakarta.inject.Singleton;
-import java.util.Optional;
+import java.util.List;
 
 /** Checks a higher fee or a cancellation of a transfer, and passes it to the writer. Thread-safe. */
 @Singleton
@@ -37,16 +38,18 @@ public final class TransferEditor {
         this.rules = rules;
     }
 
-    /** Raises the fee. The increase counts against the daily limit. */
+    /** Raises the fee. The increase counts against the daily limit. Assets were checked when they were accepted. */
     public Transfer raiseFee(Transfer transfer, Amount fee, String actor) {
         requireEditable(transfer);
         AccountView sender = accounts.get(transfer.sender());
         if (transfer.order().amount().mon() > Long.MAX_VALUE - fee.mon()) {
             throw new ProblemException(RejectionReason.AMOUNT_OUT_OF_RANGE, "amount plus fee exceeds 2^63 - 1 mon");
         }
-        Optional<String> counted = rules.passRaise(
+        List<String> counted = rules.passRaise(
                 transfer.wallet().value(),
-                DailyLimit.spending(transfer.order().withFee(fee)),
+                transfer.order().assets() == null
+                        ? DailyLimit.spending(transfer.order().withFee(fee))
+                        : Spending.ofFee(fee),
                 Math.max(0, fee.mon() - transfer.highestFee()),
                 SpendingRules.name("raise", transfer.id().value(), fee.toString()));
         return DailyLimit.awaitOrRelease(rules, counted, () -> replacements.raiseFee(transfer, fee, sender, actor));

@@ -56,17 +56,18 @@ public final class TransferSubmitter {
     public Result submit(PreparedTransfer transfer, Supplier<String> json) {
         TransferRequest request = transfer.request();
         Optional<Policy> policy = policy(request);
+        PreparedTransfer checked = transfer;
         if (policy.isPresent()) {
-
             Optional<Approval> approval = approvals.findEarlier(request);
-            if (approval.isEmpty() && !isRepeated(request)) {
-                approval = approvals.createIfNeeded(request, policy.get(), json);
+            if (approval.isEmpty() && policy.get().isLimited() && !isRepeated(request)) {
+                checked = AssetPolicy.withFixedAmounts(transfer);
+                approval = approvals.createIfNeeded(checked, policy.get(), json);
             }
             if (approval.isPresent()) {
                 return new Result.NeedsApproval(approval.get());
             }
         }
-        return new Result.Accepted(accept(transfer, policy));
+        return new Result.Accepted(accept(checked, policy));
     }
 
     /** Accepts a transfer. One that needs an approval and has none is refused. */
@@ -94,11 +95,8 @@ public final class TransferSubmitter {
         wallets.requireUnlocked();
         TransferRequest request = transfer.request();
         boolean skipsPolicy = policy.isEmpty() || isRepeated(request);
-        if (!skipsPolicy) {
-            AssetPolicy.requireAllowed(policy, List.of(request.order()));
-        }
-        Optional<String> counted = skipsPolicy
-                ? Optional.empty()
+        List<String> counted = skipsPolicy
+                ? List.of()
                 : rules.pass(
                         request.from().wallet().value(),
                         policy.orElseThrow(),

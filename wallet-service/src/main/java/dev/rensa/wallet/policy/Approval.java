@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
  * A request for a second person's approval of a transfer.
  *
  * @param network the network's block 0, in hexadecimal: it is paid there or nowhere
- * @param request the original request, as JSON
+ * @param request the original request, as JSON. For assets it has only the account, the fee and the memo
  * @param requestHash SHA-256 of the request, in hexadecimal
  * @param state {@link #WAITING}, {@link #APPROVED} or {@link #REFUSED}
  * @param transferId the transfer that it became
+ * @param operations null for a payment of coins
  */
 public record Approval(
         String id,
@@ -25,7 +26,8 @@ public record Approval(
         @Nullable String decidedBy,
         @Nullable Long decidedAtMillis,
         @Nullable String transferId,
-        boolean restored) {
+        boolean restored,
+        @Nullable HeldOperations operations) {
 
     public static final String WAITING = "awaiting-approval";
     public static final String APPROVED = "approved";

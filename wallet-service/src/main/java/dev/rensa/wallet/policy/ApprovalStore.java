@@ -1,5 +1,6 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.wallet.asset.AssetChoice;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,8 @@ public interface ApprovalStore {
      * @param before only older ones than the one of this id, when given
      * @param limit 1 to 1,000
      */
-    List<Approval> listOpen(long sinceMillis, List<String> wallets, @Nullable String before, int limit);
+    List<Approval> listOpen(
+            long sinceMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit);
 
     /**
      * A page, newest first.
@@ -44,5 +46,5 @@ public interface ApprovalStore {
      * @param before only older ones than the one of this id, when given
      * @param limit 1 to 1,000
      */
-    List<Approval> list(String state, List<String> wallets, @Nullable String before, int limit);
+    List<Approval> list(String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit);
 }

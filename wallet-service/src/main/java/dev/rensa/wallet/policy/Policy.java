@@ -1,7 +1,12 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,41 +16,64 @@ import org.jspecify.annotations.Nullable;
  * @param maxDay limit within any 24 hours
  * @param approvalAbove larger transfers need approval
  * @param recipients who may be paid; empty for anybody
+ * @param assets the assets that a wallet with any limit may use
  */
 public record Policy(
         @Nullable Long maxTransfer,
         @Nullable Long maxDay,
         @Nullable Long approvalAbove,
-        Set<PublicKey> recipients) {
+        Set<PublicKey> recipients,
+        Map<AssetId, AssetLimits> assets) {
 
     /** Maximum number of recipients of a list: it is read for each transfer. */
     public static final int MAX_RECIPIENTS = 1000;
 
+    /** Maximum number of assets, for the same reason. */
+    public static final int MAX_ASSETS = 100;
+
     /** The policy that allows everything. */
-    public static final Policy NONE = new Policy(null, null, null, Set.of());
+    public static final Policy NONE = new Policy(null, null, null, Set.of(), Map.of());
 
     public Policy {
         recipients = Set.copyOf(recipients);
+        assets = Map.copyOf(assets);
     }
 
     public Policy withMaxTransfer(long mon) {
-        return new Policy(mon, maxDay, approvalAbove, recipients);
+        return new Policy(mon, maxDay, approvalAbove, recipients, assets);
     }
 
     public Policy withMaxDay(long mon) {
-        return new Policy(maxTransfer, mon, approvalAbove, recipients);
+        return new Policy(maxTransfer, mon, approvalAbove, recipients, assets);
     }
 
     public Policy withApprovalAbove(long mon) {
-        return new Policy(maxTransfer, maxDay, mon, recipients);
+        return new Policy(maxTransfer, maxDay, mon, recipients, assets);
     }
 
     public Policy withRecipients(Set<PublicKey> allowed) {
-        return new Policy(maxTransfer, maxDay, approvalAbove, allowed);
+        return new Policy(maxTransfer, maxDay, approvalAbove, allowed, assets);
     }
 
-    /** Whether that sum waits for approval. */
-    public boolean wantsApproval(long cost) {
-        return approvalAbove != null && cost > approvalAbove;
+    public Policy withAssets(List<AssetLimits> entries) {
+        Map<AssetId, AssetLimits> byId = entries.stream()
+                .collect(Collectors.toMap(each -> each.definition().id(), Function.identity()));
+        return new Policy(maxTransfer, maxDay, approvalAbove, recipients, byId);
+    }
+
+    /** Whether it has any limit, recipient or asset. The wallet then refuses assets without an entry. */
+    public boolean isLimited() {
+        return !equals(NONE);
+    }
+
+    /** Whether a payment waits for approval. */
+    public boolean wantsApproval(Spending payment) {
+        for (AssetSpending asset : payment.assets()) {
+            AssetLimits limits = assets.get(asset.definition().id());
+            if (limits != null && limits.wantsApproval(asset)) {
+                return true;
+            }
+        }
+        return approvalAbove != null && payment.cost() > approvalAbove;
     }
 }

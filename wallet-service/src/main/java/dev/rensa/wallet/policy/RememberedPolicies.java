@@ -1,5 +1,6 @@
 package dev.rensa.wallet.policy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,19 +39,28 @@ public final class RememberedPolicies implements PolicyStore {
         return known.computeIfAbsent(wallet, store::find);
     }
 
-    /** In a larger transaction the policy applies only after the commit. After a failure its state is unknown. */
     @Override
     public void save(String wallet, Policy policy) {
+        change(wallet, () -> store.save(wallet, policy));
+    }
+
+    @Override
+    public void saveKeepingAssets(String wallet, Policy policy) {
+        change(wallet, () -> store.saveKeepingAssets(wallet, policy));
+    }
+
+    /** In a larger transaction the policy applies only after the commit. After a failure its state is unknown. */
+    private void change(String wallet, Runnable write) {
         try {
-            store.save(wallet, policy);
+            write.run();
         } finally {
             afterWrites.accept(() -> known.remove(wallet));
         }
     }
 
     @Override
-    public Counted count(String name, String wallet, long cost, long maxDay, long nowMillis, long sinceMillis) {
-        return store.count(name, wallet, cost, maxDay, nowMillis, sinceMillis);
+    public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
+        return store.count(wallet, claims, nowMillis, sinceMillis);
     }
 
     @Override

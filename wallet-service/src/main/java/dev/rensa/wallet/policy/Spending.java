@@ -1,13 +1,74 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.protocol.api.asset.OperationView;
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** A payment as a policy sees it. */
-public record Spending(PublicKey recipient, Amount amount, Amount fee) {
+/**
+ * A payment as a policy sees it.
+ *
+ * @param recipients those who receive coins or assets, shops, and new issuers
+ * @param cost coins and fee, in mon
+ * @param assets those for which the policy needs an entry
+ */
+public record Spending(List<PublicKey> recipients, long cost, List<AssetSpending> assets) {
 
-    /** Amount plus fee, in mon. */
-    public long cost() {
-        return amount.plus(fee).mon();
+    /** A payment of coins. */
+    public Spending(PublicKey recipient, Amount amount, Amount fee) {
+        this(List.of(recipient), amount.plus(fee).mon(), List.of());
+    }
+
+    /** A fee that pays nobody. */
+    public static Spending ofFee(Amount fee) {
+        return new Spending(List.of(), fee.mon(), List.of());
+    }
+
+    /** Sums operations by asset. */
+    public static Spending of(
+            List<AssetOperation> operations, Function<AssetId, AssetDefinition> definitions, Amount fee) {
+        List<PublicKey> recipients = operations.stream()
+                .flatMap(each -> OperationView.recipientOf(each).stream())
+                .toList();
+        Stream<AssetSpending> assets = operations.stream()
+                .filter(Spending::needsEntry)
+                .map(each -> new AssetSpending(
+                        definitions.apply(each.asset()),
+                        each instanceof AssetOperation.Movement it ? it.amount() : 0,
+                        each instanceof AssetOperation.HandOver));
+        return new Spending(recipients, fee.mon(), byAsset(assets));
+    }
+
+    /** A new asset cannot have an entry yet, a lost card must be frozen at once, and the others change no total. */
+    private static boolean needsEntry(AssetOperation operation) {
+        return switch (operation.kind()) {
+            case DEFINE, FREEZE, CERTIFY, CLEAR -> false;
+            case ISSUE, TRANSFER, REDEEM, RECLAIM, ADMIT, UNFREEZE, HAND_OVER -> true;
+        };
+    }
+
+    /** The sums of several payments, without their recipients. */
+    static Spending total(List<Spending> payments) {
+        return new Spending(
+                List.of(),
+                payments.stream().mapToLong(Spending::cost).reduce(0, Spending::cappedSum),
+                byAsset(payments.stream().flatMap(each -> each.assets().stream())));
+    }
+
+    static long cappedSum(long one, long other) {
+        return one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
+    }
+
+    private static List<AssetSpending> byAsset(Stream<AssetSpending> parts) {
+        Map<AssetDefinition, AssetSpending> sums = new LinkedHashMap<>();
+        parts.forEach(part -> sums.merge(part.definition(), part, AssetSpending::plus));
+        return List.copyOf(sums.values());
     }
 }

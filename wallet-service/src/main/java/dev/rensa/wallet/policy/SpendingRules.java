@@ -1,12 +1,16 @@
 package dev.rensa.wallet.policy;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.Sha256;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.service.http.ProblemException;
 import dev.rensa.wallet.problem.WalletProblem;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +41,7 @@ public final class SpendingRules {
 
     /** Rejects a payment that is forbidden even with approval. */
     public void requireAllowed(Policy policy, Spending payment) {
-        if (!policy.recipients().isEmpty() && !policy.recipients().contains(payment.recipient())) {
+        if (!policy.recipients().isEmpty() && !policy.recipients().containsAll(payment.recipients())) {
             throw new ProblemException(
                     WalletProblem.RECIPIENT_NOT_ALLOWED, "this wallet's policy does not allow this recipient");
         }
@@ -48,6 +52,36 @@ public final class SpendingRules {
                     "amount and fee of " + payment.cost() + " are more than this wallet's limit of " + most
                             + " mon for one transfer");
         }
+        for (AssetSpending asset : payment.assets()) {
+            requireAllowed(policy, asset);
+        }
+    }
+
+    private static void requireAllowed(Policy policy, AssetSpending spending) {
+        AssetDefinition asset = spending.definition();
+        AssetLimits limits = policy.assets().get(asset.id());
+        if (limits == null) {
+            if (policy.isLimited()) {
+                throw new ProblemException(
+                        WalletProblem.ASSET_NOT_ALLOWED,
+                        "this wallet's policy has limits, but none for " + asset.symbol()
+                                + ": ask an administrator to add it to the policy's `assets`");
+            }
+            return;
+        }
+        Long most = limits.maxTransfer();
+        if (spending.handsOver() && (most != null || limits.maxDay() != null)) {
+            throw new ProblemException(
+                    WalletProblem.TRANSFER_LIMIT,
+                    "a new issuer could issue more than this wallet's limits for " + asset.symbol()
+                            + ": ask an administrator to remove its `maxTransfer` and `maxDay` first");
+        }
+        if (most != null && spending.units() > most) {
+            throw new ProblemException(
+                    WalletProblem.TRANSFER_LIMIT,
+                    asset.format(spending.units()) + " are more than this wallet's limit of " + asset.format(most)
+                            + " for one transfer");
+        }
     }
 
     /**
@@ -57,24 +91,22 @@ public final class SpendingRules {
      * @param name of the payment, from {@link #name}: a repeated request counts once
      * @return what to give to {@link #release} if the payment is not accepted
      */
-    public Optional<String> pass(String wallet, Policy policy, Spending payment, boolean approved, String name) {
+    public List<String> pass(String wallet, Policy policy, Spending payment, boolean approved, String name) {
         requireAllowed(policy, payment);
         if (!approved) {
             requireNoApproval(wallet, policy, payment);
         }
-        return count(wallet, policy, payment.cost(), name);
+        return count(wallet, policy, payment, name);
     }
 
     /** Checks several payments individually and counts their sum against the daily limit, all or none. */
-    public Optional<String> passAll(String wallet, List<Spending> payments, String name) {
+    public List<String> passAll(String wallet, List<Spending> payments, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
-        long sum = 0;
         for (Spending payment : payments) {
             requireAllowed(policy, payment);
             requireNoApproval(wallet, policy, payment);
-            sum = sum > Long.MAX_VALUE - payment.cost() ? Long.MAX_VALUE : sum + payment.cost();
         }
-        return count(wallet, policy, sum, name);
+        return count(wallet, policy, Spending.total(payments), name);
     }
 
     /**
@@ -83,16 +115,16 @@ public final class SpendingRules {
      * @param raised the payment with its new fee
      * @param more what it costs more than before, which counts against the day
      */
-    public Optional<String> passRaise(String wallet, Spending raised, long more, String name) {
+    public List<String> passRaise(String wallet, Spending raised, long more, String name) {
         Policy policy = policy(wallet).orElse(Policy.NONE);
         requireAllowed(policy, raised);
         requireNoApproval(wallet, policy, raised);
-        return count(wallet, policy, more, name);
+        return count(wallet, policy, Spending.ofFee(Amount.ofMon(more)), name);
     }
 
-    /** Releases a counted amount. */
-    public void release(Optional<String> counted) {
-        counted.ifPresent(policies::release);
+    /** Releases counted amounts. */
+    public void release(List<String> counted) {
+        counted.forEach(policies::release);
     }
 
     /** Derives a deterministic name from the parts of a request. */
@@ -100,32 +132,57 @@ public final class SpendingRules {
         return HexFormat.of().formatHex(Sha256.hash(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
     }
 
-    private Optional<String> count(String wallet, Policy policy, long cost, String name) {
-        Long maxDay = policy.maxDay();
-        if (maxDay == null) {
-            return Optional.empty();
+    private List<String> count(String wallet, Policy policy, Spending payment, String name) {
+        List<PolicyStore.Claim> claims = new ArrayList<>();
+        if (policy.maxDay() != null) {
+            claims.add(new PolicyStore.Claim(name, null, payment.cost(), policy.maxDay()));
+        }
+        for (AssetSpending asset : payment.assets()) {
+            AssetId id = asset.definition().id();
+            AssetLimits limits = policy.assets().get(id);
+            if (limits != null && limits.maxDay() != null && asset.units() > 0) {
+                claims.add(new PolicyStore.Claim(
+                        name(name, id.toHex()), asset.definition(), asset.units(), limits.maxDay()));
+            }
+        }
+        if (claims.isEmpty()) {
+            return List.of();
         }
         long now = clock.millis();
-        return switch (policies.count(name, wallet, cost, maxDay, now, now - DAY.toMillis())) {
-            case YES -> Optional.of(name);
-            case SMALLER_BEFORE ->
-                throw new ProblemException(
-                        WalletProblem.BUSY,
-                        "the same request is still in progress with a lower fee: try again in a moment");
-            case BEYOND_THE_LIMIT ->
-                throw new ProblemException(
-                        WalletProblem.DAY_LIMIT,
-                        "amount and fee of " + cost + " mon exceed the rest of this wallet's limit of " + maxDay
-                                + " mon within 24 hours: wait, or ask an administrator to change the policy");
-        };
+        Optional<PolicyStore.Excess> excess = policies.count(wallet, claims, now, now - DAY.toMillis());
+        if (excess.isPresent()) {
+            throw refusal(excess.get());
+        }
+        return claims.stream().map(PolicyStore.Claim::name).toList();
+    }
+
+    private static ProblemException refusal(PolicyStore.Excess excess) {
+        PolicyStore.Claim claim = excess.claim();
+        AssetDefinition asset = claim.asset();
+        if (excess.smallerBefore()) {
+            return new ProblemException(
+                    WalletProblem.BUSY,
+                    "the same request is still in progress with a lower " + (asset == null ? "fee" : "amount")
+                            + ": try again in a moment");
+        }
+        String amount = asset == null ? "amount and fee of " + claim.amount() + " mon" : asset.format(claim.amount());
+        String limit = asset == null ? claim.maxDay() + " mon" : asset.format(claim.maxDay());
+        return new ProblemException(
+                WalletProblem.DAY_LIMIT,
+                amount + " exceed the rest of this wallet's limit of " + limit
+                        + " within 24 hours: wait, or ask an administrator to change the policy");
     }
 
     private static void requireNoApproval(String wallet, Policy policy, Spending payment) {
-        if (policy.wantsApproval(payment.cost())) {
+        if (policy.wantsApproval(payment)) {
             throw new ProblemException(
                     WalletProblem.APPROVAL_NEEDED,
                     "this amount needs another person's approval: request it as a single transfer with POST"
-                            + " /wallets/" + wallet + "/transfers");
+                            + " /wallets/" + wallet
+                            + (payment.recipients().isEmpty()
+                                            || !payment.assets().isEmpty()
+                                    ? "/operations"
+                                    : "/transfers"));
         }
     }
 }

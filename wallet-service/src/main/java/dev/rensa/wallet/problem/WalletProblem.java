@@ -35,6 +35,7 @@ public enum WalletProblem implements ProblemCode {
     UNKNOWN_WEBHOOK(404),
 
     APPROVAL_EXPIRED(409),
+    APPROVAL_OF_ASSETS(409),
     APPROVAL_RESTORED(409),
     CHANGED_MEANWHILE(409),
     CHAIN_CHANGED(409),

@@ -12,6 +12,9 @@ import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OperationBytes;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.policy.AssetLimits;
+import dev.rensa.wallet.policy.Policy;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of the columns that hold operations. The formats never change. */
+/** The texts of the columns that hold operations and limits of assets. The formats never change. */
 final class AssetColumns {
 
     private static final int EXPECTED_BYTES = 512;
@@ -100,6 +103,39 @@ final class AssetColumns {
                                         .orElse(RejectionReason.INVALID_TRANSACTION),
                                 fields[2]))
                         .toList();
+    }
+
+    /** The definition and the three limits of each asset. */
+    static String encode(Policy policy) {
+        ByteWriter out = new ByteWriter(EXPECTED_BYTES).writeU16(policy.assets().size());
+        for (AssetLimits limits : policy.assets().values()) {
+            limits.definition().write(out);
+            writeLimit(out, limits.maxTransfer());
+            writeLimit(out, limits.maxDay());
+            writeLimit(out, limits.approvalAbove());
+        }
+        return text(out.toBytes());
+    }
+
+    static List<AssetLimits> limits(String text) {
+        return ByteReader.decodeAll(bytes(text), in -> {
+            List<AssetLimits> all = new ArrayList<>();
+            for (int left = in.readU16(); left > 0; left--) {
+                all.add(new AssetLimits(AssetDefinition.read(in), readLimit(in), readLimit(in), readLimit(in)));
+            }
+            return all;
+        });
+    }
+
+    private static void writeLimit(ByteWriter out, @Nullable Long limit) {
+        out.writeFlag(limit != null);
+        if (limit != null) {
+            out.writeU63(limit);
+        }
+    }
+
+    private static @Nullable Long readLimit(ByteReader in) {
+        return in.readFlag() ? in.readU63() : null;
     }
 
     static String text(byte[] bytes) {

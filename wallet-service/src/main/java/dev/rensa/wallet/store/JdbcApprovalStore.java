@@ -1,14 +1,18 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.policy.HeldOperations;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Approvals in a table. */
@@ -16,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcApprovalStore implements ApprovalStore {
 
     private static final String SELECT = "SELECT id, network, wallet_id, request, idempotency_key, request_hash, state,"
-            + " requested_by, created_at, decided_by, decided_at, transfer_id, restored FROM approval";
+            + " requested_by, created_at, decided_by, decided_at, transfer_id, restored, operations, names_deadline"
+            + " FROM approval";
 
     /** Waits, or was approved and became no transfer yet. */
     static final String OPEN =
@@ -25,7 +30,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
     private static final String INSERT = Sql.insert(
                     "approval",
                     "id, network, wallet_id, request, idempotency_key, request_hash, state, requested_by, created_at,"
-                            + " restored")
+                            + " restored, operations, asset_ids, names_deadline")
             + " ON CONFLICT DO NOTHING";
 
     private static final String COUNT_WAITING =
@@ -47,6 +52,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
             if (sql.number(COUNT_WAITING, approval.wallet(), Approval.WAITING, sinceMillis) >= Approval.MAX_WAITING) {
                 return false;
             }
+            HeldOperations held = approval.operations();
             int added = sql.update(
                     INSERT,
                     approval.id(),
@@ -58,9 +64,16 @@ public final class JdbcApprovalStore implements ApprovalStore {
                     approval.state(),
                     approval.requestedBy(),
                     approval.createdAtMillis(),
-                    approval.restored() ? 1 : 0);
+                    approval.restored() ? 1 : 0,
+                    held == null ? null : AssetColumns.encode(held.order()),
+                    held == null ? null : assetIds(held),
+                    held != null && held.namesDeadline() ? 1 : 0);
             return added == 1;
         });
+    }
+
+    private static String assetIds(HeldOperations held) {
+        return held.order().definitions().keySet().stream().map(AssetId::toHex).collect(Collectors.joining(","));
     }
 
     @Override
@@ -107,25 +120,35 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     @Override
-    public List<Approval> listOpen(long sinceMillis, List<String> wallets, @Nullable String before, int limit) {
-        return page("(" + OPEN + ") AND created_at > ?", sinceMillis, wallets, before, limit);
+    public List<Approval> listOpen(
+            long sinceMillis, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
+        return page("(" + OPEN + ") AND created_at > ?", sinceMillis, wallets, choice, before, limit);
     }
 
     @Override
-    public List<Approval> list(String state, List<String> wallets, @Nullable String before, int limit) {
-        return page("state = ?", state, wallets, before, limit);
+    public List<Approval> list(
+            String state, List<String> wallets, AssetChoice choice, @Nullable String before, int limit) {
+        return page("state = ?", state, wallets, choice, before, limit);
     }
 
     private List<Approval> page(
-            String which, Object parameter, List<String> wallets, @Nullable String before, int limit) {
+            String which,
+            Object parameter,
+            List<String> wallets,
+            AssetChoice choice,
+            @Nullable String before,
+            int limit) {
         String owned = wallets.isEmpty() ? "" : " AND wallet_id IN " + Sql.placeholders(wallets.size());
+        AssetId asset = choice.asset();
+        String chosen = asset != null ? " AND asset_ids LIKE ?" : choice.withAssets() ? "" : " AND operations IS NULL";
         String older =
                 before == null ? "" : " AND (created_at, id) < (SELECT created_at, id FROM approval WHERE id = ?)";
         return database.query(
-                SELECT + " WHERE " + which + owned + older + " ORDER BY created_at DESC, id DESC LIMIT ?",
+                SELECT + " WHERE " + which + owned + chosen + older + " ORDER BY created_at DESC, id DESC LIMIT ?",
                 JdbcApprovalStore::read,
                 parameter,
                 wallets,
+                asset == null ? List.of() : "%" + asset.toHex() + "%",
                 before == null ? List.of() : before,
                 limit);
     }
@@ -136,6 +159,7 @@ public final class JdbcApprovalStore implements ApprovalStore {
     }
 
     private static Approval read(ResultSet row) throws SQLException {
+        String operations = row.getString("operations");
         return new Approval(
                 row.getString("id"),
                 row.getString("network"),
@@ -149,6 +173,9 @@ public final class JdbcApprovalStore implements ApprovalStore {
                 row.getString("decided_by"),
                 Sql.nullableLong(row, "decided_at"),
                 row.getString("transfer_id"),
-                row.getInt("restored") != 0);
+                row.getInt("restored") != 0,
+                operations == null
+                        ? null
+                        : new HeldOperations(AssetColumns.order(operations), row.getInt("names_deadline") != 0));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
@@ -7,10 +8,12 @@ import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Policies, their recipients, and what was counted, in three tables. */
 public final class JdbcPolicyStore implements PolicyStore {
@@ -25,57 +28,101 @@ public final class JdbcPolicyStore implements PolicyStore {
     @Override
     public Optional<Policy> find(String wallet) {
         List<Policy> rows = database.query(
-                "SELECT max_transfer, max_day, approval_above, public_key FROM policy"
-                        + " LEFT JOIN policy_recipient ON policy_recipient.wallet_id = policy.wallet_id"
-                        + " WHERE policy.wallet_id = ?",
+                "SELECT max_transfer, max_day, approval_above, assets, NULL AS public_key FROM policy"
+                        + " WHERE wallet_id = ? UNION ALL SELECT NULL, NULL, NULL, NULL, public_key"
+                        + " FROM policy_recipient WHERE wallet_id = ?",
                 JdbcPolicyStore::read,
+                wallet,
                 wallet);
-        return rows.stream().reduce(JdbcPolicyStore::joined);
+        Set<PublicKey> recipients =
+                rows.stream().flatMap(row -> row.recipients().stream()).collect(Collectors.toSet());
+        return rows.stream()
+                .filter(row -> row.recipients().isEmpty())
+                .findFirst()
+                .map(limits -> limits.withRecipients(recipients));
     }
 
     @Override
     public void save(String wallet, Policy policy) {
         database.write(sql -> {
-            sql.update(
-                    Sql.insert("policy", "wallet_id, max_transfer, max_day, approval_above, changes")
-                            + " ON CONFLICT (wallet_id) DO UPDATE SET max_transfer = excluded.max_transfer,"
-                            + " max_day = excluded.max_day, approval_above = excluded.approval_above",
-                    wallet,
-                    policy.maxTransfer(),
-                    policy.maxDay(),
-                    policy.approvalAbove(),
-                    0);
-            sql.update("DELETE FROM policy_recipient WHERE wallet_id = ?", wallet);
-            sql.batch(
-                    Sql.insert("policy_recipient", "wallet_id, public_key"),
-                    policy.recipients(),
-                    recipient -> Sql.values(wallet, recipient.toHex()));
+            saveKeepingAssets(sql, wallet, policy);
+            sql.update("UPDATE policy SET assets = ? WHERE wallet_id = ?", assetsText(policy), wallet);
         });
     }
 
     @Override
-    public Counted count(String name, String wallet, long cost, long maxDay, long nowMillis, long sinceMillis) {
+    public void saveKeepingAssets(String wallet, Policy policy) {
+        database.write(sql -> saveKeepingAssets(sql, wallet, policy));
+    }
+
+    private static void saveKeepingAssets(Sql sql, String wallet, Policy policy) throws SQLException {
+        sql.update(
+                Sql.insert("policy", "wallet_id, max_transfer, max_day, approval_above, changes")
+                        + " ON CONFLICT (wallet_id) DO UPDATE SET max_transfer = excluded.max_transfer,"
+                        + " max_day = excluded.max_day, approval_above = excluded.approval_above",
+                wallet,
+                policy.maxTransfer(),
+                policy.maxDay(),
+                policy.approvalAbove(),
+                0);
+        sql.update("DELETE FROM policy_recipient WHERE wallet_id = ?", wallet);
+        sql.batch(
+                Sql.insert("policy_recipient", "wallet_id, public_key"),
+                policy.recipients(),
+                recipient -> Sql.values(wallet, recipient.toHex()));
+    }
+
+    @Override
+    public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
         return database.writeAndGet(sql -> {
             lock(sql, wallet);
             sql.update("DELETE FROM policy_spend WHERE wallet_id = ? AND at <= ?", wallet, sinceMillis);
-            Optional<Long> before =
-                    sql.first("SELECT cost FROM policy_spend WHERE id = ?", row -> row.getLong(1), name);
-            long more = Math.max(0, cost - before.orElse(0L));
-            if (more > 0
-                    && more > maxDay - sql.number("SELECT SUM(cost) FROM policy_spend WHERE wallet_id = ?", wallet)) {
-                return before.isPresent() ? Counted.SMALLER_BEFORE : Counted.BEYOND_THE_LIMIT;
+            long[] more = new long[claims.size()];
+            for (int i = 0; i < more.length; i++) {
+                Claim claim = claims.get(i);
+                Optional<Long> before = sql.first(
+                        "SELECT " + column(claim) + " FROM policy_spend WHERE id = ?",
+                        row -> row.getLong(1),
+                        claim.name());
+                more[i] = Math.max(0, claim.amount() - before.orElse(0L));
+                if (more[i] > 0 && more[i] > claim.maxDay() - spent(sql, wallet, claim.asset())) {
+                    return Optional.of(new Excess(claim, before.isPresent()));
+                }
             }
-            sql.update(
-                    "INSERT INTO policy_spend (id, wallet_id, at, cost, holders) VALUES (?, ?, ?, ?, 1)"
-                            + " ON CONFLICT (id) DO UPDATE SET cost = policy_spend.cost + ?,"
-                            + " holders = policy_spend.holders + 1",
-                    name,
-                    wallet,
-                    nowMillis,
-                    cost,
-                    more);
-            return Counted.YES;
+            for (int i = 0; i < more.length; i++) {
+                add(sql, wallet, claims.get(i), more[i], nowMillis);
+            }
+            return Optional.empty();
         });
+    }
+
+    private static String column(Claim claim) {
+        return claim.asset() == null ? "cost" : "units";
+    }
+
+    private static long spent(Sql sql, String wallet, @Nullable AssetDefinition asset) throws SQLException {
+        return asset == null
+                ? sql.number("SELECT SUM(cost) FROM policy_spend WHERE wallet_id = ?", wallet)
+                : sql.number(
+                        "SELECT SUM(units) FROM policy_spend WHERE wallet_id = ? AND asset = ?",
+                        wallet,
+                        asset.id().toHex());
+    }
+
+    private static void add(Sql sql, String wallet, Claim claim, long more, long nowMillis) throws SQLException {
+        AssetDefinition asset = claim.asset();
+        sql.update(
+                Sql.insert("policy_spend", "id, wallet_id, at, cost, asset, units, holders")
+                        + " ON CONFLICT (id) DO UPDATE SET " + column(claim) + " = policy_spend." + column(claim)
+                        + " + ?, holders = policy_spend.holders + 1",
+                claim.name(),
+                wallet,
+                nowMillis,
+                asset == null ? claim.amount() : 0L,
+                asset == null ? null : asset.id().toHex(),
+                asset == null ? null : claim.amount(),
+                1,
+                more);
     }
 
     @Override
@@ -95,18 +142,23 @@ public final class JdbcPolicyStore implements PolicyStore {
         sql.update("UPDATE policy SET changes = changes + 1 WHERE wallet_id = ?", wallet);
     }
 
+    /** A row has either the limits or one recipient. */
     private static Policy read(ResultSet row) throws SQLException {
         String recipient = row.getString("public_key");
-        return new Policy(
+        if (recipient != null) {
+            return Policy.NONE.withRecipients(Set.of(PublicKey.fromHex(recipient)));
+        }
+        String assets = row.getString("assets");
+        Policy coins = new Policy(
                 Sql.nullableLong(row, "max_transfer"),
                 Sql.nullableLong(row, "max_day"),
                 Sql.nullableLong(row, "approval_above"),
-                recipient == null ? Set.of() : Set.of(PublicKey.fromHex(recipient)));
+                Set.of(),
+                Map.of());
+        return assets == null ? coins : coins.withAssets(AssetColumns.limits(assets));
     }
 
-    private static Policy joined(Policy first, Policy second) {
-        Set<PublicKey> recipients = new HashSet<>(first.recipients());
-        recipients.addAll(second.recipients());
-        return first.withRecipients(recipients);
+    private static @Nullable String assetsText(Policy policy) {
+        return policy.assets().isEmpty() ? null : AssetColumns.encode(policy);
     }
 }

@@ -54,7 +54,6 @@ class AssetsApiTest {
         AssetSteps.mineUntil(chain, payout, "payout.states.final", 2);
 
         showsWhatWasPaid(redemption, payout);
-        refusesAssetsUnderAPolicy();
     }
 
     private void open() {
@@ -180,16 +179,6 @@ class AssetsApiTest {
                 .isEqualTo(380);
         assertThat(given().get("/assets/" + points + "/statement.csv").asString())
                 .contains("380");
-    }
-
-    private void refusesAssetsUnderAPolicy() {
-        WalletSteps.wantApproval(hanako);
-
-        assertThat(AssetSteps.operate(hanako, "cake", AssetSteps.move("redeem", "1", points, shop))
-                        .statusCode(422)
-                        .extract()
-                        .asString())
-                .contains("asset-not-allowed");
     }
 
     private static JsonPath get(String path) {

@@ -218,7 +218,8 @@ class PolicyApiTest {
                 null,
                 null,
                 null,
-                restored);
+                restored,
+                null);
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.Policy;
+import dev.rensa.wallet.policy.PolicyStore;
 import dev.rensa.wallet.store.JdbcApiKeyStore;
 import dev.rensa.wallet.store.JdbcApprovalStore;
 import dev.rensa.wallet.store.JdbcAuditStore;
@@ -356,7 +357,8 @@ class BackupStoryTest {
                 .save(
                         wallet.value(),
                         Policy.NONE.withMaxDay(MUCH).withApprovalAbove(1000L).withRecipients(Set.of(RECIPIENT)));
-        new JdbcPolicyStore(database).count("c".repeat(64), wallet.value(), 5, MUCH, 2, 0);
+        new JdbcPolicyStore(database)
+                .count(wallet.value(), List.of(new PolicyStore.Claim("c".repeat(64), null, 5, MUCH)), 2, 0);
         new JdbcApprovalStore(database)
                 .add(
                         new Approval(
@@ -372,7 +374,8 @@ class BackupStoryTest {
                                 null,
                                 null,
                                 null,
-                                false),
+                                false,
+                                null),
                         0);
         new JdbcApiKeyStore(database)
                 .add(new ApiKey("id", "shop", Role.SPENDER, WalletScope.ALL, "ab".repeat(32), 5, "local", null, null));

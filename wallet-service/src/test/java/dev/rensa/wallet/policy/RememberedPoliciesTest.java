@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -135,7 +136,12 @@ class RememberedPoliciesTest {
         }
 
         @Override
-        public Counted count(String name, String wallet, long cost, long maxDay, long nowMillis, long sinceMillis) {
+        public void saveKeepingAssets(String wallet, Policy saved) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
             throw new UnsupportedOperationException();
         }
 

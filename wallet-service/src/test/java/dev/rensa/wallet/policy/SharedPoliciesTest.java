@@ -91,7 +91,12 @@ class SharedPoliciesTest {
         }
 
         @Override
-        public Counted count(String name, String wallet, long cost, long maxDay, long nowMillis, long sinceMillis) {
+        public void saveKeepingAssets(String wallet, Policy saved) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<Excess> count(String wallet, List<Claim> claims, long nowMillis, long sinceMillis) {
             throw new UnsupportedOperationException();
         }
 

@@ -46,9 +46,9 @@ class SpendingRulesTest {
     @Test
     void shouldLetARequestPassAgainThatIsStillUnderWayThoughTheDayHoldsOnlyOne() {
         String name = SpendingRules.name("network", "till", "order-1", "hash");
-        assertThat(rules.pass("till", POLICY, payment(100), false, name)).isPresent();
+        assertThat(rules.pass("till", POLICY, payment(100), false, name)).isNotEmpty();
 
-        assertThat(rules.pass("till", POLICY, payment(100), false, name)).isPresent();
+        assertThat(rules.pass("till", POLICY, payment(100), false, name)).isNotEmpty();
 
         assertRefused(1, SpendingRules.name("network", "till", "order-2", "hash"), "day-limit");
     }

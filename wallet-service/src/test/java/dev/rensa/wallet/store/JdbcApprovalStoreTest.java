@@ -2,16 +2,25 @@ package dev.rensa.wallet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.asset.AssetDefinition;
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.wallet.asset.AssetChoice;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
+import dev.rensa.wallet.policy.HeldOperations;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,16 +108,36 @@ class JdbcApprovalStoreTest {
         assertThat(open(null, 3)).containsExactly("a6", "a5", "a4");
         assertThat(open("a4", 3)).containsExactly("a3", "a2", "a1");
         assertThat(open("a1", 3)).containsExactly("a0");
-        assertThat(store.listOpen(2, List.of(), null, 10))
+        assertThat(store.listOpen(2, List.of(), AssetChoice.COINS, null, 10))
                 .extracting(Approval::id)
                 .containsExactly("a6", "a5", "a4", "a3");
-        assertThat(store.list(Approval.WAITING, List.of(), "a1", 3))
+        assertThat(store.list(Approval.WAITING, List.of(), AssetChoice.COINS, "a1", 3))
                 .extracting(Approval::id)
                 .containsExactly("a0");
     }
 
+    @Test
+    void shouldKeepOperationsAndListThemOnlyOnRequest() {
+        PublicKey key = PublicKey.fromHex("11".repeat(32));
+        AssetDefinition points = new AssetDefinition(key, "POINT", "Points", 0, 0, 0, Set.of());
+        AssetOperation issue = new AssetOperation.Issue(points.id(), key, Day.NEVER, 5, "");
+        HeldOperations held = new HeldOperations(AssetOrder.of(Map.of(points.id(), points), List.of(issue), 7), true);
+        Approval approval = new Approval(
+                "points", HERE, "till", "{}", null, HERE, Approval.WAITING, "key:a", 2, null, null, null, false, held);
+        store.add(approval("coins", HERE, null, 1), 0);
+        store.add(approval, 0);
+
+        assertThat(open(null, 10)).containsExactly("coins");
+        assertThat(store.listOpen(0, List.of(), AssetChoice.EVERYTHING, null, 10))
+                .hasSize(2);
+        assertThat(store.listOpen(0, List.of("till"), AssetChoice.only(points.id()), null, 10))
+                .containsExactly(approval);
+        assertThat(store.listOpen(0, List.of(), AssetChoice.only(AssetId.fromHex(ELSEWHERE)), null, 10))
+                .isEmpty();
+    }
+
     private List<String> open(@Nullable String before, int limit) {
-        return store.listOpen(0, List.of(), before, limit).stream()
+        return store.listOpen(0, List.of(), AssetChoice.COINS, before, limit).stream()
                 .map(Approval::id)
                 .toList();
     }
@@ -127,6 +156,7 @@ class JdbcApprovalStoreTest {
                 null,
                 null,
                 null,
-                false);
+                false,
+                null);
     }
 }

@@ -2,14 +2,16 @@ package dev.rensa.wallet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.policy.AssetLimits;
 import dev.rensa.wallet.policy.Policy;
 import dev.rensa.wallet.policy.PolicyStore;
-import dev.rensa.wallet.policy.PolicyStore.Counted;
+import dev.rensa.wallet.policy.PolicyStore.Claim;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 class JdbcPolicyStoreTest {
 
     private static final PublicKey KEY = PublicKey.fromHex("11".repeat(32));
+
+    private static final AssetDefinition POINT = new AssetDefinition(KEY, "POINT", "Points", 0, 0, 0, Set.of());
+    private static final AssetDefinition YEN = new AssetDefinition(KEY, "YEN", "Yen", 2, 540, 0, Set.of());
 
     @TempDir
     Path directory;
@@ -77,8 +82,7 @@ class JdbcPolicyStoreTest {
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Counted>> answers = IntStream.range(0, 40)
-                    .mapToObj(i -> threads.submit(
-                            () -> (i % 2 == 0 ? store : other).count("name-" + i, "till", 7, 100, 1000, 0)))
+                    .mapToObj(i -> threads.submit(() -> count(i % 2 == 0 ? store : other, "name-" + i, 7, 1000, 0)))
                     .toList();
             int taken = 0;
             for (Future<Counted> answer : answers) {
@@ -112,42 +116,88 @@ class JdbcPolicyStoreTest {
     @Test
     void shouldForgetWhatWasReleasedAndWhatIsADayOld() {
         store.save("till", Policy.NONE.withMaxDay(100L));
-        assertThat(store.count("first", "till", 100, 100, 1000, 0)).isEqualTo(Counted.YES);
-        assertThat(store.count("second", "till", 1, 100, 1001, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(store, "first", 100, 1000, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "second", 1, 1001, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
 
         store.release("first");
-        assertThat(store.count("third", "till", 100, 100, 1002, 0)).isEqualTo(Counted.YES);
-        assertThat(store.count("fourth", "till", 1, 100, 2000, 1001)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(store, "third", 100, 1002, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "fourth", 1, 2000, 1001)).isEqualTo(Counted.BEYOND_THE_LIMIT);
 
-        assertThat(store.count("fifth", "till", 100, 100, 2001, 1002)).isEqualTo(Counted.YES);
-        assertThat(store.count("sixth", "till", Long.MAX_VALUE, 100, 2002, 1002))
-                .isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(store, "fifth", 100, 2001, 1002)).isEqualTo(Counted.YES);
+        assertThat(count(store, "sixth", Long.MAX_VALUE, 2002, 1002)).isEqualTo(Counted.BEYOND_THE_LIMIT);
     }
 
     @Test
     void shouldCountWhatIsAskedForAgainOnceWhileAnyOfTheCallsMayStillPromiseIt() {
         store.save("till", Policy.NONE.withMaxDay(100L));
-        assertThat(store.count("name", "till", 60, 100, 1000, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "name", 60, 1000, 0)).isEqualTo(Counted.YES);
 
-        assertThat(other.count("name", "till", 60, 100, 1001, 0)).isEqualTo(Counted.YES);
-        assertThat(store.count("else", "till", 41, 100, 1002, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(other, "name", 60, 1001, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "else", 41, 1002, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
         store.release("name");
-        assertThat(store.count("else", "till", 41, 100, 1003, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(store, "else", 41, 1003, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
         other.release("name");
 
-        assertThat(store.count("else", "till", 100, 100, 1004, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "else", 100, 1004, 0)).isEqualTo(Counted.YES);
     }
 
     @Test
     void shouldCountTheLargestSumOfAName() {
         store.save("till", Policy.NONE.withMaxDay(100L));
-        store.count("name", "till", 60, 100, 1000, 0);
+        count(store, "name", 60, 1000, 0);
 
-        assertThat(store.count("name", "till", 101, 100, 1001, 0)).isEqualTo(Counted.SMALLER_BEFORE);
-        assertThat(store.count("name", "till", 90, 100, 1002, 0)).isEqualTo(Counted.YES);
-        assertThat(store.count("name", "till", 60, 100, 1003, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "name", 101, 1001, 0)).isEqualTo(Counted.SMALLER_BEFORE);
+        assertThat(count(store, "name", 90, 1002, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "name", 60, 1003, 0)).isEqualTo(Counted.YES);
 
-        assertThat(store.count("else", "till", 11, 100, 1004, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
-        assertThat(store.count("else", "till", 10, 100, 1005, 0)).isEqualTo(Counted.YES);
+        assertThat(count(store, "else", 11, 1004, 0)).isEqualTo(Counted.BEYOND_THE_LIMIT);
+        assertThat(count(store, "else", 10, 1005, 0)).isEqualTo(Counted.YES);
+    }
+
+    @Test
+    void shouldKeepTheAssetsOfAPolicyUnlessTheyAreReplaced() {
+        List<AssetLimits> assets =
+                List.of(new AssetLimits(POINT, 0L, null, Long.MAX_VALUE), new AssetLimits(YEN, null, 5L, null));
+        store.save("till", Policy.NONE.withRecipients(Set.of(KEY)).withAssets(assets));
+        assertThat(other.find("till"))
+                .contains(Policy.NONE.withRecipients(Set.of(KEY)).withAssets(assets));
+
+        other.saveKeepingAssets("till", Policy.NONE.withMaxDay(1L));
+        assertThat(store.find("till")).contains(Policy.NONE.withMaxDay(1L).withAssets(assets));
+
+        other.save("till", Policy.NONE);
+        assertThat(store.find("till")).contains(Policy.NONE);
+    }
+
+    @Test
+    void shouldCountCoinsAndEachAssetApartAndAllOrNone() {
+        store.save("till", Policy.NONE.withMaxDay(100L));
+        List<Claim> first =
+                List.of(new Claim("a", null, 60, 100), new Claim("b", POINT, 60, 100), new Claim("c", YEN, 100, 100));
+        assertThat(store.count("till", first, 1000, 0)).isEmpty();
+        assertThat(other.count("till", first, 1000, 0)).isEmpty();
+        Claim coins = new Claim("d", null, 40, 100);
+        Claim points = new Claim("e", POINT, 40, 100);
+        Claim yen = new Claim("f", YEN, 1, 100);
+
+        assertThat(store.count("till", List.of(coins, points, yen), 1001, 0))
+                .contains(new PolicyStore.Excess(yen, false));
+
+        assertThat(store.count("till", List.of(new Claim("g", null, 40, 100), new Claim("h", POINT, 40, 100)), 1002, 0))
+                .isEmpty();
+        assertThat(store.count("till", List.of(points), 1003, 0)).isPresent();
+    }
+
+    /** Counts coins against a limit of 100 mon. */
+    private static Counted count(PolicyStore by, String name, long cost, long nowMillis, long sinceMillis) {
+        return by.count("till", List.of(new Claim(name, null, cost, 100)), nowMillis, sinceMillis)
+                .map(excess -> excess.smallerBefore() ? Counted.SMALLER_BEFORE : Counted.BEYOND_THE_LIMIT)
+                .orElse(Counted.YES);
+    }
+
+    private enum Counted {
+        YES,
+        BEYOND_THE_LIMIT,
+        SMALLER_BEFORE
     }
 }

@@ -11,6 +11,7 @@ import dev.rensa.wallet.access.AuditEntry;
 import dev.rensa.wallet.access.AuditStore;
 import dev.rensa.wallet.access.Role;
 import dev.rensa.wallet.access.WalletScope;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Contact;
@@ -149,7 +150,8 @@ class JdbcStoresTest {
                 .toList();
 
         assertThat(atOnce(late)).filteredOn(added -> added).hasSize(1);
-        assertThat(first.list(Approval.WAITING, List.of(), null, 1000)).hasSize(Approval.MAX_WAITING);
+        assertThat(first.list(Approval.WAITING, List.of(), AssetChoice.COINS, null, 1000))
+                .hasSize(Approval.MAX_WAITING);
         assertThat(first.add(approval("when-they-are-too-old", null), 1)).isTrue();
     }
 
@@ -189,7 +191,7 @@ class JdbcStoresTest {
 
     private static Approval approval(String id, String key) {
         return new Approval(
-                id, NETWORK, "till", "{}", key, "hash", Approval.WAITING, "key:c", 1, null, null, null, false);
+                id, NETWORK, "till", "{}", key, "hash", Approval.WAITING, "key:c", 1, null, null, null, false, null);
     }
 
     private static <T> List<T> atOnce(Callable<T> one, Callable<T> other) throws Exception {

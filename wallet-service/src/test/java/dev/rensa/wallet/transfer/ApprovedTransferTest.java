@@ -56,7 +56,8 @@ class ApprovedTransferTest {
                         null,
                         null,
                         null,
-                        false),
+                        false,
+                        null),
                 0);
     }
 

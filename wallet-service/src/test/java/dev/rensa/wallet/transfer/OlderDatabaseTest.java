@@ -77,7 +77,8 @@ class OlderDatabaseTest {
                         null,
                         null,
                         null,
-                        false),
+                        false,
+                        null),
                 0);
         TestDatabase snapshot = snapshot();
         Transfer paid = approve().join().transfer();

@@ -320,7 +320,8 @@ class WalletPageTest extends PageTestBase {
                 null,
                 null,
                 null,
-                true);
+                true,
+                null);
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class AssetLookup {
     }
 
     /** The asset that a body names. */
-    AssetDefinition named(String name) {
+    public AssetDefinition named(String name) {
         return assets.definition(name).orElseThrow(() -> unknown(422, name));
     }
 

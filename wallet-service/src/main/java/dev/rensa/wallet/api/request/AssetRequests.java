@@ -1,10 +1,15 @@
 package dev.rensa.wallet.api.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.execution.OperationRules;
@@ -33,6 +38,8 @@ import dev.rensa.wallet.node.Network;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.payment.PayoutSubmitter;
 import dev.rensa.wallet.payment.PreparedTransfer;
+import dev.rensa.wallet.policy.Approval;
+import dev.rensa.wallet.policy.HeldOperations;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.PayoutRequest;
 import dev.rensa.wallet.transfer.TransferRequest;
@@ -90,17 +97,9 @@ public final class AssetRequests {
             OperationKind kind,
             @Nullable String lastDay) {}
 
-    /**
-     * Prepares a single request.
-     *
-     * @param approval id of the approval that becomes this transfer, if one does
-     */
+    /** Prepares a single request. */
     public PreparedTransfer operations(
-            Wallet wallet,
-            AssetBodies.NewOperations body,
-            @Nullable String key,
-            String actor,
-            @Nullable String approval) {
+            Wallet wallet, AssetBodies.NewOperations body, @Nullable String key, String actor) {
         WalletLookup.requireKeys(wallet);
         Network network = nodes.requireNetwork();
         Account account = WalletLookup.account(wallet, RequestReader.index(body.account()));
@@ -131,7 +130,60 @@ public final class AssetRequests {
                         key,
                         hash,
                         actor,
-                        approval,
+                        null,
+                        snapshot),
+                sender,
+                RequestReader.isGiven(body.validUntilMillis()));
+    }
+
+    /**
+     * What an approval stores beside the operations. Programs without assets read it as a payment of 0 coins to the
+     * sender itself, which no version accepts.
+     */
+    public RequestBodies.NewTransfer envelope(TransferRequest request) {
+        return new RequestBodies.NewTransfer(
+                new Address(
+                                nodes.requireNetwork().addressPrefix(),
+                                request.from().key())
+                        .toString(),
+                null,
+                TextNode.valueOf("0"),
+                LongNode.valueOf(request.order().fee().mon()),
+                null,
+                request.order().memo(),
+                null,
+                IntNode.valueOf(request.from().index()),
+                null);
+    }
+
+    /**
+     * Prepares the operations of an approval as they were shown. Only their lots and a default deadline are new.
+     *
+     * @param envelope what {@link #envelope} made of the request
+     */
+    public PreparedTransfer approved(Wallet wallet, Approval approval, RequestBodies.NewTransfer envelope) {
+        WalletLookup.requireKeys(wallet);
+        HeldOperations held = Objects.requireNonNull(approval.operations());
+        AssetOrder shown = held.order();
+        Account account = WalletLookup.account(wallet, RequestReader.index(envelope.account()));
+        lookup.requireAssets();
+        AccountView sender = accounts.get(account.key());
+        AssetSnapshot snapshot = assets.snapshot(account.key(), shown.wanted(), true);
+        long deadline = held.namesDeadline() ? shown.validUntilMillis() : deadline(snapshot);
+        Order order = Order.ofAssets(
+                account.key(),
+                AssetOrder.of(shown.definitions(), shown.wanted(), deadline).withValidities(shown.validities()),
+                givenFee(envelope.fee(), shown.wanted()),
+                RequestReader.memo(envelope.memo()));
+        return new PreparedTransfer(
+                new TransferRequest(
+                        BlockHash.fromHex(approval.network()),
+                        account,
+                        order,
+                        approval.transferKey(),
+                        approval.requestHash(),
+                        approval.requestedBy(),
+                        approval.id(),
                         snapshot),
                 sender);
     }

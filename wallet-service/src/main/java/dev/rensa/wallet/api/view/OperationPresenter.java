@@ -66,6 +66,11 @@ public final class OperationPresenter {
         return new Shown(operations, leftOut.isEmpty() ? null : leftOut);
     }
 
+    /** Shows an order that has no transaction yet. */
+    public List<AssetViews.WalletOperationView> show(AssetOrder order) {
+        return show(order, List.of(), List.of()).operations();
+    }
+
     private static Remark remark(AssetOrder order, int index, List<Obstacle> obstacles, boolean isLeftOut) {
         Integer line = order.firstLine() == null ? null : order.firstLine() + index;
         return obstacles.stream()

@@ -35,6 +35,7 @@ class ApprovalNameTest {
                 null,
                 null,
                 null,
-                false);
+                false,
+                null);
     }
 }

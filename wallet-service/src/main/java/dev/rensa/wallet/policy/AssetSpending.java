@@ -1,0 +1,16 @@
+package dev.rensa.wallet.policy;
+
+import dev.rensa.protocol.asset.AssetDefinition;
+
+/**
+ * What one request does with one asset.
+ *
+ * @param units the sum that it issues, transfers, redeems and reclaims, capped at 2⁶³ − 1
+ * @param handsOver whether it names a new issuer
+ */
+public record AssetSpending(AssetDefinition definition, long units, boolean handsOver) {
+
+    AssetSpending plus(AssetSpending other) {
+        return new AssetSpending(definition, Spending.cappedSum(units, other.units), handsOver || other.handsOver);
+    }
+}
