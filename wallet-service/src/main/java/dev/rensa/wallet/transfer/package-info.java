@@ -40,6 +40,10 @@
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block
 /// may contain any of them.
 ///
+/// **Assets use the same states.** Their order has operations instead of an amount. The ledger can refuse a transaction
+/// that was valid, and accept it again later. `AssetReview` therefore replaces it at its nonce, and the transfer fails
+/// only when that nonce is used. The lines of a payout share transfers, so a transaction is stored once.
+///
 /// **Several replicas share the accounts on PostgreSQL.** A replica is alive as long as its row in `replica`
 /// exists. Each of its transactions first extends the row's expiry and so holds the row's lock. After another
 /// replica has removed the row, the next transaction of the first one finds no row and ends. The accounts that

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Backups of released wallets, whose tables lacked columns that were added since. */
 class EarlierBackupTest {
 
-    private static final Set<String> ADDED = Set.of("chain", "former_key");
+    private static final Set<String> ADDED = Set.of("chain", "former_key", "operations", "asset_total");
+
+/** A backup from before assets ends before this table. */
+private static final String FIRST_ADDED_TABLE = "transfer_operation";
 
     @TempDir
     Path directory;
@@ -57,11 +60,12 @@ class EarlierBackupTest {
                 .open();
     }
 
-    /** Leaves the added columns out. */
+    /** Leaves the added columns and tables out. */
     private static final class WithoutAdded implements Archive.Reader {
 
         private final Archive.Reader reader;
         private List<String> columns = List.of();
+private boolean hasEnded;
 
         private WithoutAdded(Archive.Reader reader) {
             this.reader = reader;
@@ -69,7 +73,7 @@ class EarlierBackupTest {
 
         @Override
         public void table(String name, List<String> named) throws IOException {
-            columns = named;
+            columns = named; hasEnded |= name.equals(FIRST_ADDED_TABLE); if (hasEnded) { return; }
             reader.table(
                     name,
                     named.stream().filter(column -> !ADDED.contains(column)).toList());
@@ -83,7 +87,7 @@ class EarlierBackupTest {
                     kept.add(values.get(i));
                 }
             }
-            reader.row(kept);
+            if (!hasEnded) { reader.row(kept); }
         }
     }
 }

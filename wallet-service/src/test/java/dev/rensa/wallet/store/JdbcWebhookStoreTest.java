@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.transfer.NoticeType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.fixture.TestDatabase;
@@ -47,7 +48,19 @@ class JdbcWebhookStoreTest {
                 .containsExactly(2L);
     }
 
-    /** A replica's connections: between the first, by which it sees what is due, and the second the other one acts. */
+    @Test
+void shouldKeepTheTypesOfAssetsApartFromThoseThatAReleasedVersionReads() {
+WalletDatabase database = TestDatabase.sqlite(directory).open();
+WebhookStore store = new JdbcWebhookStore(database);
+Set<NoticeType> types = Set.of(NoticeType.ASSET_RECEIVED_FINAL, NoticeType.RECEIVED_FINAL);
+
+store.add(new Webhook(ID, "till", URI.create("https://shop.example/hook"), types, null, 0, 1, "admin", null), "sealed");
+
+assertThat(store.find(ID).orElseThrow().types()).isEqualTo(types);
+assertThat(database.first("SELECT types FROM webhook", row -> row.getString(1))).contains("received.final");
+}
+
+/** A replica's connections: between the first, by which it sees what is due, and the second the other one acts. */
     private DataSource watched() {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("wallet.db") + "?journal_mode=WAL&busy_timeout=10000");

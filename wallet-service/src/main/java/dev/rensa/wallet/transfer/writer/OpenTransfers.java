@@ -21,7 +21,9 @@ public final class OpenTransfers {
     private final Map<TransferId, Transfer> byId = new LinkedHashMap<>();
     private final Map<TransactionId, TransferId> byTransaction = new HashMap<>();
 
-    /** Every deadline counts as passed until a node has reported the time. */
+    private int lines;
+
+/** Every deadline counts as passed until a node has reported the time. */
     private long ledgerMillis = Long.MAX_VALUE;
 
     public void setLedgerTime(long millis) {
@@ -34,13 +36,13 @@ public final class OpenTransfers {
             return;
         }
         queue(transfer.sender()).add(transfer);
-        byId.put(transfer.id(), transfer);
+        if (byId.put(transfer.id(), transfer) == null) { lines += transfer.order().lines(); }
         transfer.transactions().forEach(transaction -> byTransaction.put(transaction.id(), transfer.id()));
     }
 
     void remove(Transfer transfer) {
         queue(transfer.sender()).remove(transfer);
-        byId.remove(transfer.id());
+        if (byId.remove(transfer.id()) != null) { lines -= transfer.order().lines(); }
         transfer.transactions().forEach(transaction -> byTransaction.remove(transaction.id()));
     }
 
@@ -118,4 +120,7 @@ public final class OpenTransfers {
     public int count() {
         return byId.size();
     }
+
+/** The same, but each operation on assets counts, because it takes as much memory as a transfer. */
+int lines() { return lines; }
 }
