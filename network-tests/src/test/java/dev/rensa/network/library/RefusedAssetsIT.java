@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.PayoutIncompleteException;
 import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.request.Operation;
-import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.PayoutEntry;
 import dev.rensa.client.view.PayoutSummary;
-import dev.rensa.client.error.PayoutIncompleteException;
 import dev.rensa.junit.RensaNetwork;
 import dev.rensa.junit.RensaTest;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class RefusedAssetsIT {
         RensaWallet hanako = network.newWallet("hanako");
         RensaWallet friend = network.newWallet("friend");
         String frozen = network.newWallet("lost card").address();
-        cafe.define(NewAsset.of(points, "Points").transferable().controllable()).sendAndWait();
+        cafe.define(NewAsset.of(points, "Points").controllable()).sendAndWait();
         LocalDate today = network.client().assets().get(points).today();
         cafe.perform(
                         Operation.freeze(points, frozen),
@@ -47,9 +47,11 @@ class RefusedAssetsIT {
 
         // The first transaction loses a line, the second all of them, and the third none.
         List<PayoutEntry> lines = IntStream.range(0, 150)
-                .mapToObj(line -> PayoutEntry.of(Quantity.of(1, points), line == 7 || line / 50 == 1 ? frozen : friend.address()))
+                .mapToObj(line ->
+                        PayoutEntry.of(Quantity.of(1, points), line == 7 || line / 50 == 1 ? frozen : friend.address()))
                 .toList();
-        PayoutSummary payout = catchThrowableOfType(PayoutIncompleteException.class, hanako.payout(lines)::sendAndWait).payout();
+        PayoutSummary payout = catchThrowableOfType(PayoutIncompleteException.class, hanako.payout(lines)::sendAndWait)
+                .payout();
 
         assertThat(payout.finalLines()).isEqualTo(99);
         assertThat(hanako.payoutPayments(payout.id()).all().filter(line -> !line.isFinal()))

@@ -1,23 +1,25 @@
 package dev.rensa.wallet.asset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.state.AssetState;
-import java.util.Collections;
 import dev.rensa.protocol.asset.Day;
-import java.util.stream.IntStream;
-import java.util.List;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.state.AssetState;
 import dev.rensa.protocol.state.LotKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.protocol.verdict.RejectionReason;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import dev.rensa.wallet.fixture.OutsideIssuer;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.verdict.RejectionReason;
-import dev.rensa.protocol.transaction.AssetOperation.Send;
-import org.junit.jupiter.api.Test;
-import dev.rensa.protocol.transaction.Transaction;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 class OperationPlannerTest {
 
     private static final PublicKey HOLDER = PublicKey.fromHex("11".repeat(32));
@@ -29,7 +31,9 @@ class OperationPlannerTest {
         List<AssetOperation> lines = Collections.nCopies(20, send(10, "a memo"));
         OperationPlanner planner = planner(1_000, 7, 60);
 
-        List<OperationPlanner.Plan> plans = LinePacker.pack(POINT, lines, 0, 1_000).stream().map(planner::plan).toList();
+        List<OperationPlanner.Plan> plans = LinePacker.pack(POINT, lines, 0, 1_000).stream()
+                .map(planner::plan)
+                .toList();
 
         assertThat(plans).hasSize(4).allSatisfy(plan -> {
             assertThat(plan.obstacles()).isEmpty();
@@ -41,13 +45,16 @@ class OperationPlannerTest {
     void shouldRefuseARequestThatNeedsMoreLotsThanATransactionHolds() {
         AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(101, "")), 0);
 
-        assertThat(planner(Transaction.LARGEST_BYTES, 101, 1).plan(order).obstacles()).extracting(Obstacle::reason).containsExactly(RejectionReason.SIZE_LIMIT);
+        assertThat(planner(Transaction.LARGEST_BYTES, 101, 1).plan(order).obstacles())
+                .extracting(Obstacle::reason)
+                .containsExactly(RejectionReason.SIZE_LIMIT);
     }
 
     @Test
     void shouldTellFromATransactionWhichLinesItPays() {
         List<AssetOperation> lines = List.of(send(6, ""), send(50, ""), send(1, ""), send(3, "other"));
-        AssetOrder order = LinePacker.pack(POINT, lines, 0, Transaction.LARGEST_BYTES).getFirst();
+        AssetOrder order =
+                LinePacker.pack(POINT, lines, 0, Transaction.LARGEST_BYTES).getFirst();
 
         OperationPlanner.Plan plan = planner(Transaction.LARGEST_BYTES, 3, 4).plan(order);
 
@@ -66,7 +73,18 @@ class OperationPlannerTest {
         NavigableMap<LotKey, Long> lots = new TreeMap<>();
         IntStream.range(0, lotCount).forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), each));
         return new OperationPlanner(
-                new AssetSnapshot(HOLDER, 0, 0, true, "RNS", maxBytes, Map.of(POINT.id(), AssetState.of(POINT)), lots, Map.of(), Map.of(), List.of()),
+                new AssetSnapshot(
+                        HOLDER,
+                        0,
+                        0,
+                        true,
+                        "RNS",
+                        maxBytes,
+                        Map.of(POINT.id(), AssetState.of(POINT)),
+                        lots,
+                        Map.of(),
+                        Map.of(),
+                        List.of()),
                 new OpenOperations());
     }
 }

@@ -1,10 +1,12 @@
 package dev.rensa.wallet.asset;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import dev.rensa.protocol.asset.Day;
 import java.time.LocalDate;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class ValidityTest {
 
     @ParameterizedTest
@@ -18,7 +20,8 @@ class ValidityTest {
         "2026-12-31, 0, 1, false, 2026-12-31",
         "2026-12-31, 0, 0, false, never"
     })
-    void shouldCountTheDayOfTheIssueAsTheFirstDay(LocalDate issued, int months, int days, boolean monthEnd, String last) {
+    void shouldCountTheDayOfTheIssueAsTheFirstDay(
+            LocalDate issued, int months, int days, boolean monthEnd, String last) {
         assertThat(new Validity(months, days, monthEnd).lastDay(Day.of(issued))).hasToString(last);
     }
 }

@@ -19,8 +19,8 @@ class EarlierBackupTest {
 
     private static final Set<String> ADDED = Set.of("chain", "former_key", "operations", "asset_total");
 
-/** A backup from before assets ends before this table. */
-private static final String FIRST_ADDED_TABLE = "transfer_operation";
+    /** A backup from before assets ends before this table. */
+    private static final String FIRST_ADDED_TABLE = "transfer_operation";
 
     @TempDir
     Path directory;
@@ -65,7 +65,7 @@ private static final String FIRST_ADDED_TABLE = "transfer_operation";
 
         private final Archive.Reader reader;
         private List<String> columns = List.of();
-private boolean hasEnded;
+        private boolean hasEnded;
 
         private WithoutAdded(Archive.Reader reader) {
             this.reader = reader;
@@ -73,7 +73,11 @@ private boolean hasEnded;
 
         @Override
         public void table(String name, List<String> named) throws IOException {
-            columns = named; hasEnded |= name.equals(FIRST_ADDED_TABLE); if (hasEnded) { return; }
+            columns = named;
+            hasEnded |= name.equals(FIRST_ADDED_TABLE);
+            if (hasEnded) {
+                return;
+            }
             reader.table(
                     name,
                     named.stream().filter(column -> !ADDED.contains(column)).toList());
@@ -87,7 +91,9 @@ private boolean hasEnded;
                     kept.add(values.get(i));
                 }
             }
-            if (!hasEnded) { reader.row(kept); }
+            if (!hasEnded) {
+                reader.row(kept);
+            }
         }
     }
 }

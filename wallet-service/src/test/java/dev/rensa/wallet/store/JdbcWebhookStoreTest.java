@@ -1,9 +1,9 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.transfer.NoticeType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.Delivery;
 import dev.rensa.wallet.webhook.Webhook;
 import dev.rensa.wallet.webhook.WebhookStore;
@@ -49,18 +49,21 @@ class JdbcWebhookStoreTest {
     }
 
     @Test
-void shouldKeepTheTypesOfAssetsApartFromThoseThatAReleasedVersionReads() {
-WalletDatabase database = TestDatabase.sqlite(directory).open();
-WebhookStore store = new JdbcWebhookStore(database);
-Set<NoticeType> types = Set.of(NoticeType.ASSET_RECEIVED_FINAL, NoticeType.RECEIVED_FINAL);
+    void shouldKeepTheTypesOfAssetsApartFromThoseThatAReleasedVersionReads() {
+        WalletDatabase database = TestDatabase.sqlite(directory).open();
+        WebhookStore store = new JdbcWebhookStore(database);
+        Set<NoticeType> types = Set.of(NoticeType.ASSET_RECEIVED_FINAL, NoticeType.RECEIVED_FINAL);
 
-store.add(new Webhook(ID, "till", URI.create("https://shop.example/hook"), types, null, 0, 1, "admin", null), "sealed");
+        store.add(
+                new Webhook(ID, "till", URI.create("https://shop.example/hook"), types, null, 0, 1, "admin", null),
+                "sealed");
 
-assertThat(store.find(ID).orElseThrow().types()).isEqualTo(types);
-assertThat(database.first("SELECT types FROM webhook", row -> row.getString(1))).contains("received.final");
-}
+        assertThat(store.find(ID).orElseThrow().types()).isEqualTo(types);
+        assertThat(database.first("SELECT types FROM webhook", row -> row.getString(1)))
+                .contains("received.final");
+    }
 
-/** A replica's connections: between the first, by which it sees what is due, and the second the other one acts. */
+    /** A replica's connections: between the first, by which it sees what is due, and the second the other one acts. */
     private DataSource watched() {
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("wallet.db") + "?journal_mode=WAL&busy_timeout=10000");

@@ -1,52 +1,54 @@
 package dev.rensa.wallet.transfer;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.rensa.wallet.key.Account;
-import org.junit.jupiter.api.AfterEach;
-import dev.rensa.protocol.money.Amount;
-import dev.rensa.wallet.fixture.AssetClient;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.rensa.protocol.asset.AssetDefinition;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.wallet.asset.AssetOrder;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Collections;
 import dev.rensa.protocol.asset.Day;
-import dev.rensa.protocol.transaction.AssetOperation.Define;
-import java.time.Duration;
-import dev.rensa.wallet.api.view.EventViews;
-import dev.rensa.wallet.fixture.FakeChain;
-import dev.rensa.wallet.fixture.FakeNode;
-import java.nio.file.Files;
 import dev.rensa.protocol.crypto.Hash;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import dev.rensa.protocol.transaction.AssetOperation.Issue;
-import dev.rensa.wallet.store.JdbcReceivedStore;
-import dev.rensa.wallet.store.JdbcValidityStore;
-import java.util.List;
-import java.util.Map;
-import dev.rensa.protocol.transaction.AssetOperation.Movement;
-import dev.rensa.wallet.fixture.OutsideIssuer;
-import java.nio.file.Path;
-import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.wallet.asset.ReceivedAssets;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Define;
+import dev.rensa.protocol.transaction.AssetOperation.Issue;
+import dev.rensa.protocol.transaction.AssetOperation.Movement;
 import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.wallet.api.view.EventViews;
+import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.asset.AssetOrder;
+import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.store.JdbcReceivedStore;
+import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** A holder without coins spends points while their issuer, the clock and the database interfere. */
 class AssetStoryTest {
 
@@ -87,7 +89,8 @@ class AssetStoryTest {
         Transfer first = client.request("first", redeem(70));
         Transfer second = client.request("second", redeem(70));
 
-        assertThatThrownBy(() -> client.request("third", redeem(61))).hasMessageContaining("60 POINT available; more is reserved");
+        assertThatThrownBy(() -> client.request("third", redeem(61)))
+                .hasMessageContaining("60 POINT available; more is reserved");
         assertThat(amounts(first)).containsExactly(70L);
         assertThat(amounts(second)).containsExactly(30L, 40L);
         awaitAllEnded();
@@ -118,18 +121,21 @@ class AssetStoryTest {
 
         assertThat(wallet.current(transfer).reasonCode()).isEqualTo("account-frozen");
         issuer.setFrozen(holder.key(), false);
-        assertThat(chain.submit(List.of(refused)).rejections()).extracting("code").containsExactly("nonce-too-low");
+        assertThat(chain.submit(List.of(refused)).rejections())
+                .extracting("code")
+                .containsExactly("nonce-too-low");
         Transfer next = client.request("cake", redeem(200));
         wallet.runUntil(() -> wallet.isIn(next, TransferState.FINAL));
     }
 
     @Test
     @Tag("slow")
-void shouldReportARefusedRequestAsPaidIfItIsMinedAfterAnUnfreeze() {
+    void shouldReportARefusedRequestAsPaidIfItIsMinedAfterAnUnfreeze() {
         Transfer transfer = lost(client.request("tea", redeem(70)));
         Transaction refused = wallet.current(transfer).transaction();
         issuer.setFrozen(holder.key(), true);
-        wallet.lookUntil(() -> wallet.current(transfer).isBeingCancelled() && wallet.isIn(transfer, TransferState.SUBMITTED));
+        wallet.lookUntil(
+                () -> wallet.current(transfer).isBeingCancelled() && wallet.isIn(transfer, TransferState.SUBMITTED));
         node.setRefusing(true);
         synchronized (chain) {
             chain.loseMempool();
@@ -145,10 +151,11 @@ void shouldReportARefusedRequestAsPaidIfItIsMinedAfterAnUnfreeze() {
 
     @Test
     @Tag("slow")
-void shouldExpireByTheTimeOfABlockAndFillTheGapWithoutCoins() {
+    void shouldExpireByTheTimeOfABlockAndFillTheGapWithoutCoins() {
         long deadline = chain.timeMillis() + 3_600_000;
-        Transfer late = client.request("late", deadline, redeem(10)); Transfer patient = lost(client.request("patient", redeem(20)));
-chain.moveClockTo(Instant.ofEpochMilli(deadline + 1));
+        Transfer late = client.request("late", deadline, redeem(10));
+        Transfer patient = lost(client.request("patient", redeem(20)));
+        chain.moveClockTo(Instant.ofEpochMilli(deadline + 1));
 
         wallet.lookUntil(() -> "expired".equals(wallet.current(late).reasonCode()));
         wallet.round();
@@ -161,7 +168,7 @@ chain.moveClockTo(Instant.ofEpochMilli(deadline + 1));
 
     @Test
     @Tag("slow")
-void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
+    void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
         Transfer cancelled = client.request("tea", redeem(70));
         WriterReplies.await(wallet.engine().replacements().cancel(cancelled, "client"));
         wallet.lookUntil(() -> wallet.isIn(cancelled, TransferState.SUBMITTED));
@@ -169,7 +176,9 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
         chain.fund(holder.key(), 50);
         Transfer raised = client.request("cake", redeem(150));
 
-        WriterReplies.await(wallet.engine().replacements().raiseFee(raised, Amount.ofMon(50), wallet.account(holder.key()), "client"));
+        WriterReplies.await(wallet.engine()
+                .replacements()
+                .raiseFee(raised, Amount.ofMon(50), wallet.account(holder.key()), "client"));
         wallet.lookUntil(() -> wallet.isIn(raised, TransferState.SUBMITTED));
         wallet.runUntil(() -> wallet.isIn(raised, TransferState.FINAL));
 
@@ -182,19 +191,24 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
     void shouldPackAPayoutAgainWithoutItsInvalidLines() {
         issuer.setFrozen(FROZEN, true);
         List<AssetOperation> lines = IntStream.range(0, 101)
-                .<AssetOperation>mapToObj(line -> new Send(issuer.asset(), line == 7 || line == 100 ? FROZEN : SHOP, Day.NEVER, 1, "line " + line))
+                .<AssetOperation>mapToObj(line -> new Send(
+                        issuer.asset(), line == 7 || line == 100 ? FROZEN : SHOP, Day.NEVER, 1, "line " + line))
                 .toList();
 
         Payout payout = client.payout("bonus", lines);
         awaitAllEnded();
 
-        assertThat(client.states(payout)).containsOnly(Map.entry(TransferState.FINAL, 99), Map.entry(TransferState.FAILED, 2));
+        assertThat(client.states(payout))
+                .containsOnly(Map.entry(TransferState.FINAL, 99), Map.entry(TransferState.FAILED, 2));
         assertThat(client.lots(SHOP)).containsExactly(99L);
         assertThat(chain.nextNonce(holder.key())).isEqualTo(3);
         Presenter presenter = new Presenter(wallet.nodes(), "rns", chain::height);
-        var event = (EventViews.TransferStepView) presenter.step(wallet.events(NoticeType.ASSET_TRANSFER_FINAL).getFirst());
+        var event = (EventViews.TransferStepView)
+                presenter.step(wallet.events(NoticeType.ASSET_TRANSFER_FINAL).getFirst());
         assertThat(event.operations()).hasSize(49);
-        assertThat(event.leftOut()).singleElement().satisfies(line -> assertThat(line.line() + line.reasonCode()).isEqualTo("7account-frozen"));
+        assertThat(event.leftOut())
+                .singleElement()
+                .satisfies(line -> assertThat(line.line() + line.reasonCode()).isEqualTo("7account-frozen"));
     }
 
     @Test
@@ -203,7 +217,9 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
         TestDatabase earlier = database.copyTo(directory.resolve("earlier"));
         AssetDefinition own = OutsideIssuer.definition(holder.key(), "OWN");
         AssetOperation[] opening = {
-            new Define(own, ""), new Issue(own.id(), SHOP, Day.NEVER, 5, ""), new Reclaim(own.id(), SHOP, FROZEN, Day.NEVER, AssetOrder.ALL, "")
+            new Define(own, ""),
+            new Issue(own.id(), SHOP, Day.NEVER, 5, ""),
+            new Reclaim(own.id(), SHOP, FROZEN, Day.NEVER, AssetOrder.ALL, "")
         };
         List<AssetOperation> lines = Collections.nCopies(60, new Send(issuer.asset(), SHOP, Day.NEVER, 2, ""));
         Supplier<Payout> requests = () -> {
@@ -230,7 +246,8 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
 
     @Test
     void shouldRecordWhatEachAccountReceivesAndTellOnlyThoseWhoAskForAssets() {
-        Account second = wallet.wallets().addAccount(wallet.wallets().find(holder.wallet()).orElseThrow(), null);
+        Account second = wallet.wallets()
+                .addAccount(wallet.wallets().find(holder.wallet()).orElseThrow(), null);
         issuer.carryOut(
                 new Reclaim(issuer.asset(), holder.key(), second.key(), Day.NEVER, 40, "lost\0card"),
                 new Issue(issuer.asset(), SHOP, Day.NEVER, 1, ""));
@@ -240,10 +257,13 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
 
         assertThat(wallet.events(NoticeType.ASSET_RECEIVED_FINAL))
                 .map(notice -> (EventViews.ReceivedStepView) presenter.step(notice))
-                .map(event -> event.account() + " " + event.operations().getFirst().kind() + " " + event.operations().getFirst().change())
+                .map(event ->
+                        event.account() + " " + event.operations().getFirst().kind() + " "
+                                + event.operations().getFirst().change())
                 .containsExactlyInAnyOrder("0 issue 100", "0 issue 100", "0 reclaim -40", "1 reclaim 40", "1 redeem 0");
         assertThat(wallet.events()).isEmpty();
-        assertThat(wallet.events(NoticeType.RECEIVED_FINAL, NoticeType.TRANSFER_FINAL)).isEmpty();
+        assertThat(wallet.events(NoticeType.RECEIVED_FINAL, NoticeType.TRANSFER_FINAL))
+                .isEmpty();
         assertThat(wallet.database().query("SELECT recipient FROM transfer", row -> row.getString(1)))
                 .as("a version without assets must fail to read the row")
                 .allSatisfy(recipient -> assertThatThrownBy(() -> PublicKey.fromHex(recipient)));
@@ -251,7 +271,7 @@ void shouldCancelWithoutCoinsAndRaiseAFeeWithThem() {
 
     @Test
     @Tag("slow")
-void shouldFindAssetsInOlderBlocksForAnAddressThatIsWatchedLater() {
+    void shouldFindAssetsInOlderBlocksForAnAddressThatIsWatchedLater() {
         issuer.issue(SHOP, 9, Day.NEVER);
         Hash id = ReceivedAssets.idOf(chain.tip().transactions().getFirst().id(), SHOP);
         wallet.round();
@@ -285,7 +305,9 @@ void shouldFindAssetsInOlderBlocksForAnAddressThatIsWatchedLater() {
 
     /** The nodes take its transaction and lose it. */
     private Transfer lost(Transfer transfer) {
-        Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> wallet.isIn(transfer, TransferState.SUBMITTED));
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> wallet.isIn(transfer, TransferState.SUBMITTED));
         chain.loseMempool();
         return transfer;
     }
@@ -295,6 +317,8 @@ void shouldFindAssetsInOlderBlocksForAnAddressThatIsWatchedLater() {
     }
 
     private static List<Long> amounts(Transfer transfer) {
-        return transfer.paidOperations().stream().map(each -> ((Movement) each).amount()).toList();
+        return transfer.paidOperations().stream()
+                .map(each -> ((Movement) each).amount())
+                .toList();
     }
 }

@@ -1,26 +1,28 @@
 package dev.rensa.wallet.transfer;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.rensa.wallet.key.Account;
-import dev.rensa.wallet.fixture.AssetClient;
-import dev.rensa.protocol.transaction.AssetOperation;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
-import java.util.function.Function;
-import dev.rensa.wallet.store.JdbcPayoutStore;
-import java.util.List;
-import java.util.Map;
 import dev.rensa.wallet.fixture.OutsideIssuer;
-import java.nio.file.Path;
-import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.transaction.AssetOperation.Send;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.store.JdbcPayoutStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 @Tag("postgres")
 class PostgresAssetReplicasTest {
 
@@ -34,7 +36,8 @@ class PostgresAssetReplicasTest {
         TestDatabase database = TestDatabase.postgresql();
         try (WalletBench serving = new WalletBench(database, directory, chain, nodes);
                 WalletBench other = new WalletBench(database, directory, chain, nodes)) {
-            Account holder = serving.wallets().create("hanako").wallet().accounts().getFirst();
+            Account holder =
+                    serving.wallets().create("hanako").wallet().accounts().getFirst();
             PublicKey friend = serving.faucet().key();
             serving.round();
             issuer.issue(holder.key(), 50, issuer.day(1));
@@ -46,14 +49,19 @@ class PostgresAssetReplicasTest {
 
             assertThat(elsewhere.request("gift", thirty.apply(friend)).id()).isEqualTo(first.id());
             Payout payout = elsewhere.payout("bonus", List.of(thirty.apply(FROZEN), thirty.apply(friend)));
-            assertThatThrownBy(() -> elsewhere.request("more", thirty.apply(friend))).hasMessageContaining("reserved");
+            assertThatThrownBy(() -> elsewhere.request("more", thirty.apply(friend)))
+                    .hasMessageContaining("reserved");
             serving.runUntil(() -> {
                 other.round();
-                return other.events(NoticeType.ASSET_TRANSFER_FINAL, NoticeType.ASSET_RECEIVED_FINAL).size() == 6;
+                return other.events(NoticeType.ASSET_TRANSFER_FINAL, NoticeType.ASSET_RECEIVED_FINAL)
+                                .size()
+                        == 6;
             });
 
-            assertThat(elsewhere.states(payout)).containsOnly(Map.entry(TransferState.FINAL, 1), Map.entry(TransferState.FAILED, 1));
-            assertThat(new JdbcPayoutStore(other.database()).lines(payout.id(), 1, 1)).hasSize(1);
+            assertThat(elsewhere.states(payout))
+                    .containsOnly(Map.entry(TransferState.FINAL, 1), Map.entry(TransferState.FAILED, 1));
+            assertThat(new JdbcPayoutStore(other.database()).lines(payout.id(), 1, 1))
+                    .hasSize(1);
             assertThat(elsewhere.lots(friend)).containsExactly(50L, 10L);
         }
     }

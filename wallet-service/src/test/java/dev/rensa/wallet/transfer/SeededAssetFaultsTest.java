@@ -1,41 +1,43 @@
 package dev.rensa.wallet.transfer;
 
-import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.rensa.wallet.key.Account;
-import org.awaitility.core.ConditionTimeoutException;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.rensa.wallet.fixture.AssetClient;
-import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetTransaction;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import dev.rensa.service.database.DatabaseException;
+
 import dev.rensa.protocol.asset.Day;
-import java.time.Duration;
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.transaction.AssetOperation;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.protocol.transaction.AssetOperation.Send;
+import dev.rensa.protocol.transaction.AssetTransaction;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.DyingStore;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
-import java.util.HashMap;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.rensa.service.node.NodeUnavailableException;
-import org.jspecify.annotations.Nullable;
 import dev.rensa.wallet.fixture.OutsideIssuer;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.rensa.protocol.crypto.PublicKey;
-import java.util.Random;
-import dev.rensa.protocol.transaction.AssetOperation.Send;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.problem.WalletProblem;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 /**
  * A holder spends points while the issuer freezes, days end, the wallet is killed and its database goes back. In the
  * end the client repeats all requests. Each memo must be paid at most once, and exactly those that are paid must be
@@ -44,7 +46,8 @@ import dev.rensa.wallet.problem.WalletProblem;
 @Tag("slow")
 class SeededAssetFaultsTest {
 
-    private static final List<PublicKey> FRIENDS = List.of(PublicKey.fromHex("11".repeat(32)), PublicKey.fromHex("22".repeat(32)));
+    private static final List<PublicKey> FRIENDS =
+            List.of(PublicKey.fromHex("11".repeat(32)), PublicKey.fromHex("22".repeat(32)));
     private static final int STEPS = 60;
 
     @TempDir
@@ -89,11 +92,12 @@ class SeededAssetFaultsTest {
         }
         restart(present, 0, false);
         node.setRefusing(false);
-// A forgotten transaction behind a gap is mined only when a new request makes the wallet fill that gap.
-issuer.setFrozen(holder.key(), false);
-issuer.issue(holder.key(), 100, Day.NEVER);
-wallet.runUntil(() -> isDecided(() -> new AssetClient(wallet, holder).request("last", new Redeem(issuer.asset(), FRIENDS.getLast(), Day.NEVER, 1, ""))));
-awaitAllEnded();
+        // A forgotten transaction behind a gap is mined only when a new request makes the wallet fill that gap.
+        issuer.setFrozen(holder.key(), false);
+        issuer.issue(holder.key(), 100, Day.NEVER);
+        wallet.runUntil(() -> isDecided(() -> new AssetClient(wallet, holder)
+                .request("last", new Redeem(issuer.asset(), FRIENDS.getLast(), Day.NEVER, 1, ""))));
+        awaitAllEnded();
         Collections.shuffle(requests, random);
         requests.forEach(request -> wallet.runUntil(() -> isDecided(request)));
         awaitAllEnded();
@@ -103,7 +107,10 @@ awaitAllEnded();
                 .filter(each -> each.sender().equals(holder.key()))
                 .flatMap(each -> ((AssetTransaction) each).operations().stream()));
         assertThat(asked).as("with -Dseed=%d", seed).containsAllEntriesOf(paid);
-        assertThat(sums(wallet.database().query("SELECT id FROM transfer WHERE state = 'final'", row -> new TransferId(row.getString(1))).stream()
+        assertThat(sums(wallet
+                        .database()
+                        .query("SELECT id FROM transfer WHERE state = 'final'", row -> new TransferId(row.getString(1)))
+                        .stream()
                         .flatMap(id -> wallet.store().find(id).orElseThrow().paidOperations().stream())))
                 .as("with -Dseed=%d", seed)
                 .isEqualTo(paid);
@@ -139,13 +146,23 @@ awaitAllEnded();
         long validFor = random.nextBoolean() ? 0 : Duration.ofHours(1).toMillis();
         List<AssetOperation> lines = new ArrayList<>();
         for (int line = 0; line < 1 + (isPayout ? 3 : random.nextInt(2)); line++) {
-            Send send = new Send(issuer.asset(), FRIENDS.get(random.nextInt(2)), Day.NEVER, 1 + random.nextInt(15), key + "/" + line);
+            Send send = new Send(
+                    issuer.asset(),
+                    FRIENDS.get(random.nextInt(2)),
+                    Day.NEVER,
+                    1 + random.nextInt(15),
+                    key + "/" + line);
             asked.put(send.memo(), send.amount());
             lines.add(send);
         }
-        requests.add(isPayout
-                ? () -> new AssetClient(wallet, holder).payout(key, lines)
-                : () -> new AssetClient(wallet, holder).request(key, validFor == 0 ? 0 : chain.timeMillis() + validFor, lines.toArray(AssetOperation[]::new)));
+        requests.add(
+                isPayout
+                        ? () -> new AssetClient(wallet, holder).payout(key, lines)
+                        : () -> new AssetClient(wallet, holder)
+                                .request(
+                                        key,
+                                        validFor == 0 ? 0 : chain.timeMillis() + validFor,
+                                        lines.toArray(AssetOperation[]::new)));
         isDecided(requests.getLast());
     }
 
@@ -164,15 +181,22 @@ awaitAllEnded();
 
     private void awaitAllEnded() {
         try {
-wallet.runUntil(() -> chain.mempoolSize() == 0 && wallet.store().open(chain.network(), holder.key()).isEmpty());
-} catch (ConditionTimeoutException e) {
-List<String> open = wallet.store().open(chain.network(), holder.key()).stream().map(each -> each.nonce() + " " + each.status() + " " + each.paidOperations().size()).toList();
-throw new AssertionError(wallet.account(holder.key()) + " stalls with " + open, e);
-}
+            wallet.runUntil(() -> chain.mempoolSize() == 0
+                    && wallet.store().open(chain.network(), holder.key()).isEmpty());
+        } catch (ConditionTimeoutException e) {
+            List<String> open = wallet.store().open(chain.network(), holder.key()).stream()
+                    .map(each -> each.nonce() + " " + each.status() + " "
+                            + each.paidOperations().size())
+                    .toList();
+            throw new AssertionError(wallet.account(holder.key()) + " stalls with " + open, e);
+        }
     }
 
     private static Map<String, Long> sums(Stream<AssetOperation> operations) {
-        return operations.filter(Send.class::isInstance).map(Send.class::cast).collect(Collectors.toMap(Send::memo, Send::amount, Long::sum));
+        return operations
+                .filter(Send.class::isInstance)
+                .map(Send.class::cast)
+                .collect(Collectors.toMap(Send::memo, Send::amount, Long::sum));
     }
 
     private void restart(TestDatabase database, int fatalWrite, boolean afterTheWrite) {
@@ -183,6 +207,11 @@ throw new AssertionError(wallet.account(holder.key()) + " stalls with " + open, 
     /** The wallet is killed at a write, unless its number is 0. */
     private void start(TestDatabase database, int fatalWrite, boolean afterTheWrite) {
         present = database;
-        wallet = new WalletBench(database, directory, chain, List.of(node), store -> dying = new DyingStore(store, fatalWrite, afterTheWrite));
+        wallet = new WalletBench(
+                database,
+                directory,
+                chain,
+                List.of(node),
+                store -> dying = new DyingStore(store, fatalWrite, afterTheWrite));
     }
 }

@@ -23,7 +23,7 @@ public final class OpenTransfers {
 
     private int lines;
 
-/** Every deadline counts as passed until a node has reported the time. */
+    /** Every deadline counts as passed until a node has reported the time. */
     private long ledgerMillis = Long.MAX_VALUE;
 
     public void setLedgerTime(long millis) {
@@ -36,13 +36,17 @@ public final class OpenTransfers {
             return;
         }
         queue(transfer.sender()).add(transfer);
-        if (byId.put(transfer.id(), transfer) == null) { lines += transfer.order().lines(); }
+        if (byId.put(transfer.id(), transfer) == null) {
+            lines += transfer.order().lines();
+        }
         transfer.transactions().forEach(transaction -> byTransaction.put(transaction.id(), transfer.id()));
     }
 
     void remove(Transfer transfer) {
         queue(transfer.sender()).remove(transfer);
-        if (byId.remove(transfer.id()) != null) { lines -= transfer.order().lines(); }
+        if (byId.remove(transfer.id()) != null) {
+            lines -= transfer.order().lines();
+        }
         transfer.transactions().forEach(transaction -> byTransaction.remove(transaction.id()));
     }
 
@@ -121,6 +125,8 @@ public final class OpenTransfers {
         return byId.size();
     }
 
-/** The same, but each operation on assets counts, because it takes as much memory as a transfer. */
-int lines() { return lines; }
+    /** The same, but each operation on assets counts, because it takes as much memory as a transfer. */
+    int lines() {
+        return lines;
+    }
 }

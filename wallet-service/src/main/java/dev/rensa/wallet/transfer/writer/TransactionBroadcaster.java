@@ -38,6 +38,9 @@ public final class TransactionBroadcaster implements AutoCloseable {
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
+    /** A full batch of coin transfers fits. One of assets could exceed the body limit of a node many times. */
+    private static final int MAX_BYTES = 1024 * 1024;
+
     /** The reason of a transfer whose submission failed without a reason of a node. */
     private static final String NODES_FAILED = "nodes-failed";
 
@@ -87,8 +90,25 @@ public final class TransactionBroadcaster implements AutoCloseable {
             List<Transfer> batch = new ArrayList<>(Node.MAX_BATCH);
             batch.add(first);
             gather(batch);
-            submit(batch);
+            split(batch).forEach(this::submit);
         }
+    }
+
+    /** Divides transfers in their order, so that no submission exceeds {@link #MAX_BYTES}. */
+    private static List<List<Transfer>> split(List<Transfer> batch) {
+        List<List<Transfer>> parts = new ArrayList<>();
+        int bytes = 0;
+        for (Transfer transfer : batch) {
+            Transaction transaction = transfer.transaction();
+            int size = transaction == null ? 0 : transaction.size();
+            if (parts.isEmpty() || bytes + size > MAX_BYTES) {
+                parts.add(new ArrayList<>());
+                bytes = 0;
+            }
+            parts.getLast().add(transfer);
+            bytes += size;
+        }
+        return parts;
     }
 
     private void gather(List<Transfer> batch) throws InterruptedException {

@@ -78,7 +78,9 @@ final class TransferAdmission {
             queue.use(journal.now());
             recognition.learn(queue, sender, view);
         }
-        Funds.requireRoom(journal.open().lines(), requested.stream().mapToInt(each -> each.order().lines()).sum());
+        Funds.requireRoom(
+                journal.open().lines(),
+                requested.stream().mapToInt(each -> each.order().lines()).sum());
         long cost = cost(requested);
         long reservedMon = here
                 ? queue.reservedMon(view.nextNonce())
