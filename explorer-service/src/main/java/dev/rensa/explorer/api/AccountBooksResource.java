@@ -1,6 +1,5 @@
 package dev.rensa.explorer.api;
 
-import dev.rensa.explorer.api.ChainParameters.Height;
 import dev.rensa.explorer.api.IssuedAssetsResource.SymbolOrId;
 import dev.rensa.explorer.api.query.AccountReader;
 import dev.rensa.explorer.api.query.AccountStatementTable;
@@ -140,7 +139,7 @@ public class AccountBooksResource {
             @PathParam("address") @AddressText String address,
             @QueryParam("asset") @SymbolOrId @Nullable String asset,
             @QueryParam("at") @Schema(description = BookPeriod.AT) @Nullable String at,
-            @QueryParam("height") @Height @Nullable Long height,
+            @QueryParam("height") @Min(0) @Max(Inputs.MAX_NUMBER) @Nullable Long height,
             @QueryParam("zone") @PeriodZone @Nullable String zone) {
         return statements.balance(address, asset, at, height, zone);
     }

@@ -5,7 +5,11 @@
 /// per field would take a third more time to write. SQL queries from outside must extract fields with `substr`.
 ///
 /// **Balances are calculated backwards from the present one**, over a limited number of entries. One row per
-/// change of each account would double the amount of data written.
+/// change of each account would double the amount of data written. About every 256th entry leaves a mark with the
+/// balance, and the calculation of a past balance starts at the next mark.
+///
+/// **Lots follow from operations alone**, so the index keeps them without executing anything. It takes expired lots
+/// out of each holder's sum with the first block of a day. Totals and statements of assets stay with the nodes.
 @NullMarked
 package dev.rensa.explorer.index;
 

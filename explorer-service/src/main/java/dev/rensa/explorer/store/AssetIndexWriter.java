@@ -1,12 +1,12 @@
 package dev.rensa.explorer.store;
 
+import dev.rensa.explorer.index.IndexCursor;
 import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.block.RulesVersion;
-import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.LotChange;
 import dev.rensa.protocol.genesis.Genesis;
@@ -20,11 +20,12 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Keeps the tables of assets equal to the indexed blocks, within one write of the index. */
@@ -47,6 +48,10 @@ final class AssetIndexWriter {
     private record Party(long account, String symbol, long place, long other, long memo, boolean moves) {}
 
     private record Named(String name, long place) {}
+
+    /** What one block adds. The changes of lots are grouped by symbol. */
+    private record BlockRows(
+            Map<String, Map<LotKey, Long>> changes, Set<Party> parties, Set<Named> assets, Set<Named> memos) {}
 
     AssetIndexWriter(Sql sql) {
         this.sql = sql;
@@ -73,13 +78,20 @@ final class AssetIndexWriter {
         endAt(block0);
     }
 
-    /** Appends blocks. The tables of blocks and transactions must end at their parent. */
-    void advance(Genesis genesis, List<Block> blocks) throws SQLException {
-        Optional<BlockHash> cursor = sql.first("SELECT hash FROM asset_cursor", row -> BlockHash.of(row.getBytes(1)));
-        if (cursor.isPresent()
-                && !cursor.get().equals(blocks.getFirst().header().parent())) {
-            replay(genesis);
+    /**
+     * Empties the tables if they do not end at the index's tip. A version without assets has then begun the index again,
+     * and it cannot have stored a block of rules 2.
+     */
+    void align(IndexCursor index) throws SQLException {
+        if (sql.number(
+                        "SELECT COUNT(*) FROM asset_cursor WHERE hash <> ?",
+                        index.hash().toBytes())
+                > 0) {
+            begin(index.genesis(), index.genesis().block0().header());
         }
+    }
+
+    void append(List<Block> blocks) throws SQLException {
         for (Block block : blocks) {
             if (hasAssets(block.header())) {
                 add(block.height(), block.transactions());
@@ -88,25 +100,18 @@ final class AssetIndexWriter {
         endAt(blocks.getLast().header());
     }
 
-    /**
-     * Builds the tables again from the stored blocks. Blocks with assets are final, so this happens only after a ledger
-     * was restored, or after a version without assets has begun the index again.
-     */
-    private void replay(Genesis genesis) throws SQLException {
-        begin(genesis, genesis.block0().header());
-
-        sql.forEach("SELECT header FROM block WHERE transaction_count > 0 ORDER BY height", row -> {
-            BlockHeader header = BlockHeader.decode(row.getBytes(1));
-            if (hasAssets(header)) {
-                add(
-                        header.height(),
-                        sql.query(
-                                "SELECT raw FROM transfer WHERE place >= ? AND place < ? ORDER BY place",
-                                raw -> Transaction.decode(raw.getBytes(1)),
-                                Place.of(header.height(), 0),
-                                Place.of(header.height() + 1, 0)));
-            }
-        });
+    /** Takes back the blocks above a height, which must still be stored. They were final, so a ledger was restored. */
+    void undo(long keepHeight) throws SQLException {
+        if (sql.update("DELETE FROM asset_cursor") == 0) {
+            return;
+        }
+        lots.revive(sql.number("SELECT timestamp_millis FROM block WHERE height = ?", keepHeight));
+        sql.forEach(
+                "SELECT height FROM block WHERE height > ? AND transaction_count > 0 ORDER BY height DESC",
+                row -> remove(row.getLong(1)),
+                keepHeight);
+        sql.update("DELETE FROM asset WHERE height > ?", keepHeight);
+        symbols.clear();
     }
 
     private static boolean hasAssets(BlockHeader header) {
@@ -123,45 +128,74 @@ final class AssetIndexWriter {
     }
 
     private void add(long height, List<Transaction> transactions) throws SQLException {
-        Map<String, Map<LotKey, Long>> changes = new HashMap<>();
-        Set<Party> parties = new LinkedHashSet<>();
-        Set<Named> assets = new LinkedHashSet<>();
-        Set<Named> memos = new LinkedHashSet<>();
-        for (int position = 0; position < transactions.size(); position++) {
-            if (!(transactions.get(position) instanceof AssetTransaction transaction)) {
-                continue;
-            }
-            long place = Place.of(height, position);
-            for (AssetOperation operation : transaction.operations()) {
+        for (Transaction transaction : transactions) {
+            for (AssetOperation operation : operationsOf(transaction)) {
                 if (operation instanceof AssetOperation.Define define) {
                     define(define.definition(), height);
                 }
+            }
+        }
+        BlockRows rows = rowsOf(height, transactions);
+        for (Map.Entry<String, Map<LotKey, Long>> asset : rows.changes().entrySet()) {
+            lots.add(asset.getKey(), height, asset.getValue());
+        }
+        write(rows, Sql::insert);
+    }
+
+    private void remove(long height) throws SQLException {
+        BlockRows rows = rowsOf(
+                height,
+                sql.query(
+                        "SELECT raw FROM transfer WHERE place >= ? AND place < ? ORDER BY place",
+                        row -> Transaction.decode(row.getBytes(1)),
+                        Place.of(height, 0),
+                        Place.of(height + 1, 0)));
+        for (Map.Entry<String, Map<LotKey, Long>> asset : rows.changes().entrySet()) {
+            lots.remove(asset.getKey(), height, asset.getValue());
+        }
+        write(rows, (table, columns) -> "DELETE FROM " + table + " WHERE " + columns.replace(",", " = ? AND") + " = ?");
+    }
+
+    private BlockRows rowsOf(long height, List<Transaction> transactions) throws SQLException {
+        BlockRows rows = new BlockRows(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        for (int position = 0; position < transactions.size(); position++) {
+            PublicKey sender = transactions.get(position).sender();
+            long place = Place.of(height, position);
+            for (AssetOperation operation : operationsOf(transactions.get(position))) {
                 symbolOf(operation.asset()).ifPresent(symbol -> {
-                    LotChange.of(operation, transaction.sender())
-                            .forEach(it -> changes.computeIfAbsent(symbol, _ -> new HashMap<>())
+                    LotChange.of(operation, sender)
+                            .forEach(it -> rows.changes()
+                                    .computeIfAbsent(symbol, _ -> new HashMap<>())
                                     .merge(it.lot(), it.change(), Long::sum));
-                    parties.addAll(parties(operation, transaction.sender(), symbol, place));
-                    assets.add(new Named(symbol, place));
+                    rows.parties().addAll(parties(operation, sender, symbol, place));
+                    rows.assets().add(new Named(symbol, place));
                 });
                 if (!operation.memo().isEmpty()) {
-                    memos.add(new Named(operation.memo(), place));
+                    rows.memos().add(new Named(operation.memo(), place));
                 }
             }
         }
-        for (Map.Entry<String, Map<LotKey, Long>> asset : changes.entrySet()) {
-            lots.add(asset.getKey(), height, asset.getValue());
-        }
-        insert(parties, assets, memos);
+        return rows;
     }
 
-    private void insert(Set<Party> parties, Set<Named> assets, Set<Named> memos) throws SQLException {
+    private static List<AssetOperation> operationsOf(Transaction transaction) {
+        return transaction instanceof AssetTransaction it ? it.operations() : List.of();
+    }
+
+    /** Runs a statement for each row. The function makes the statement from a table and its columns. */
+    private void write(BlockRows rows, BinaryOperator<String> statement) throws SQLException {
         sql.batch(
-                Sql.insert("asset_party", "account, symbol, place, other, memo, moves"),
-                parties,
+                statement.apply("asset_party", "account, symbol, place, other, memo, moves"),
+                rows.parties(),
                 it -> Sql.values(it.account(), it.symbol(), it.place(), it.other(), it.memo(), it.moves() ? 1 : 0));
-        sql.batch(Sql.insert("asset_transaction", "symbol, place"), assets, it -> Sql.values(it.name(), it.place()));
         sql.batch(
-                Sql.insert("operation_memo", "memo, place"), memos, it -> Sql.values(Rows.utf8(it.name()), it.place()));
+                statement.apply("asset_transaction", "symbol, place"),
+                rows.assets(),
+                it -> Sql.values(it.name(), it.place()));
+        sql.batch(
+                statement.apply("operation_memo", "memo, place"),
+                rows.memos(),
+                it -> Sql.values(Rows.utf8(it.name()), it.place()));
     }
 
     private static List<Party> parties(AssetOperation operation, PublicKey sender, String symbol, long place) {

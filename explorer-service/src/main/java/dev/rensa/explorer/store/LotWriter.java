@@ -35,7 +35,17 @@ final class LotWriter {
             WHERE holding.symbol = ? AND holding.holder = gone.holder
             """;
 
+    private static final String REVIVE = """
+            INSERT INTO holding (symbol, holder, amount)
+            SELECT symbol, holder, SUM(amount) FROM lot
+            WHERE symbol = ? AND last_day >= ? AND last_day < ? AND amount > 0 GROUP BY symbol, holder
+            ON CONFLICT (symbol, holder) DO UPDATE SET amount = holding.amount + excluded.amount
+            """;
+
     private final Sql sql;
+
+    /** An asset, and the first day whose lots its holdings contain. */
+    private record AssetDay(AssetDefinition definition, int day) {}
 
     LotWriter(Sql sql) {
         this.sql = sql;
@@ -47,8 +57,27 @@ final class LotWriter {
             sql.batch(ADD_TO_LOT, part, it -> Sql.values(key(symbol, it.getKey()), it.getValue()));
             sql.batch(NOTE_LOT, part, it -> Sql.values(height, key(symbol, it.getKey())));
         }
+        addToHoldings(symbol, changes, 1);
+    }
+
+    /** Takes back what {@link #add} did. None of the lots may count as expired. */
+    void remove(String symbol, long height, Map<LotKey, Long> changes) throws SQLException {
+        String isLot = "holder = ? AND symbol = ? AND last_day = ?";
+        sql.batch(ADD_TO_LOT, changes.entrySet(), it -> Sql.values(key(symbol, it.getKey()), -it.getValue()));
+        sql.batch(
+                "DELETE FROM lot_history WHERE " + isLot + " AND height = ?",
+                changes.keySet(),
+                lot -> Sql.values(key(symbol, lot), height));
+        sql.batch(
+                "DELETE FROM lot WHERE " + isLot + " AND NOT EXISTS (SELECT 1 FROM lot_history WHERE " + isLot + ")",
+                changes.keySet(),
+                lot -> Sql.values(key(symbol, lot), key(symbol, lot)));
+        addToHoldings(symbol, changes, -1);
+    }
+
+    private void addToHoldings(String symbol, Map<LotKey, Long> changes, int sign) throws SQLException {
         Map<PublicKey, Long> byHolder = new HashMap<>();
-        changes.forEach((lot, change) -> byHolder.merge(lot.holder(), change, Long::sum));
+        changes.forEach((lot, change) -> byHolder.merge(lot.holder(), sign * change, Long::sum));
         long added = byHolder.size();
         for (List<PublicKey> holders : Sql.chunks(List.copyOf(byHolder.keySet()))) {
             added -= sql.number(
@@ -62,21 +91,44 @@ final class LotWriter {
 
     /** Takes the lots that have expired at a time out of the holdings. Each asset has this work once a day. */
     void expire(long timeMillis) throws SQLException {
-        record Due(AssetDefinition asset, int day) {}
-        for (Due due : sql.query(
-                "SELECT definition, today FROM asset WHERE today_end_millis <= ?",
-                row -> new Due(AssetDefinition.decode(row.getBytes(1)), row.getInt(2)),
-                timeMillis)) {
-            String symbol = due.asset().symbol();
-            Day today = due.asset().dayAt(timeMillis);
-            sql.updateWithFreshPlan(EXPIRE, symbol, due.day(), today.number(), symbol);
+        for (AssetDay asset : assets("WHERE today_end_millis <= ?", timeMillis)) {
+            String symbol = asset.definition().symbol();
+            Day today = asset.definition().dayAt(timeMillis);
+            sql.updateWithFreshPlan(EXPIRE, symbol, asset.day(), today.number(), symbol);
             countHolders(symbol, 0);
-            sql.update(
-                    "UPDATE asset SET today = ?, today_end_millis = ? WHERE symbol = ?",
-                    today.number(),
-                    due.asset().endMillis(today),
-                    symbol);
+            setToday(asset.definition(), today);
         }
+    }
+
+    /** Goes back to an earlier time: the lots that have expired since then count again. */
+    void revive(long timeMillis) throws SQLException {
+        for (AssetDay asset : assets("WHERE today_end_millis > ?", timeMillis)) {
+            String symbol = asset.definition().symbol();
+            Day today = asset.definition().dayAt(timeMillis);
+            if (today.number() < asset.day()) {
+                sql.updateWithFreshPlan(REVIVE, symbol, today.number(), asset.day());
+                sql.update(
+                        "UPDATE asset SET holders = (SELECT COUNT(*) FROM holding WHERE symbol = ?) WHERE symbol = ?",
+                        symbol,
+                        symbol);
+                setToday(asset.definition(), today);
+            }
+        }
+    }
+
+    private List<AssetDay> assets(String condition, long timeMillis) throws SQLException {
+        return sql.query(
+                "SELECT definition, today FROM asset " + condition,
+                row -> new AssetDay(AssetDefinition.decode(row.getBytes(1)), row.getInt(2)),
+                timeMillis);
+    }
+
+    private void setToday(AssetDefinition asset, Day today) throws SQLException {
+        sql.update(
+                "UPDATE asset SET today = ?, today_end_millis = ? WHERE symbol = ?",
+                today.number(),
+                asset.endMillis(today),
+                asset.symbol());
     }
 
     private void countHolders(String symbol, long added) throws SQLException {

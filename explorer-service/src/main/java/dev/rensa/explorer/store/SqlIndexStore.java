@@ -103,13 +103,13 @@ public final class SqlIndexStore implements IndexStore {
             if (!lease.renew(sql) || !moveCursor(sql, from, blocks.getLast())) {
                 return false;
             }
+            AssetIndexWriter assets = new AssetIndexWriter(sql);
+            assets.align(from);
             if (keepHeight < from.height()) {
+                assets.undo(keepHeight);
                 undo(sql, keepHeight);
             }
-            new AssetIndexWriter(sql)
-                    .advance(
-                            from.genesis(),
-                            blocks.stream().map(ConnectedBlock::block).toList());
+            assets.append(blocks.stream().map(ConnectedBlock::block).toList());
             BalanceMarks.note(sql, blocks);
             insertBlocks(sql, blocks);
             insertTransactions(sql, blocks);

@@ -16,6 +16,10 @@
 ///
 /// **A released migration is never edited.** A test compares each with its checksum. A database with unknown
 /// tables ends the start with a message that says what to delete.
+///
+/// **Additions survive an older version.** The migrations `*.ddl` have their own history, which that version does not
+/// see. It may write without them, so each addition checks itself: the database maintains the indexes, a mark of a
+/// balance names its block, and the tables of assets name their last block.
 @NullMarked
 package dev.rensa.explorer.store;
 

@@ -1,5 +1,6 @@
 package dev.rensa.explorer.web;
 
+import dev.rensa.explorer.api.view.AccountInfo;
 import dev.rensa.explorer.api.view.OperationInfo;
 import dev.rensa.explorer.api.view.TransactionInfo;
 import dev.rensa.protocol.api.asset.StatementView;
@@ -104,6 +105,11 @@ final class AssetFormats {
     /** An amount in the asset of an operation. */
     static String write(OperationInfo operation, long units) {
         return units(units, Objects.requireNonNullElse(operation.decimals(), 0));
+    }
+
+    /** Most holders of points never have coins, and need no chart of them. */
+    static boolean hasHadCoins(AccountInfo account) {
+        return account.allocated() > 0 || account.received().signum() > 0 || account.minedBlocks() > 0;
     }
 
     static OperationDigest digest(TransactionInfo transaction) {

@@ -37,7 +37,9 @@ public record OperationDigest(@Nullable OperationInfo first, long more, List<Sum
         if (shown.isEmpty()) {
             return new OperationDigest(null, 0, List.of(), "");
         }
-        OperationInfo first = shown.getFirst();
+        // The row shows an amount beside this operation, so it must be the one that moves it.
+        OperationInfo first =
+                shown.stream().filter(it -> it.amount() != null).findFirst().orElse(shown.getFirst());
         return new OperationDigest(
                 first, shown.stream().filter(it -> !isAlike(it, first)).count(), sums(shown), first.memo());
     }

@@ -153,7 +153,7 @@ class QuorumPagesTest {
         assertThat(words("/tx/" + redemption, "en"))
                 .contains("120 POINT", "Operations (2)", "100 POINT valid through 2026-01-31 order 4711");
         assertThat(words("/block/5", "ja")).contains("ルール 2", "120 POINT 利用");
-        assertThat(words("/block/4", "en")).contains("2,150.5 POINT define POINT", "and 3 more operations");
+        assertThat(words("/block/4", "en")).contains("2,150.5 POINT issue", "+2 more");
         assertThat(words("/address/" + address(ALICE), "en"))
                 .contains("1,980.5 POINT valid through 2026-06-30 1,980.5 History", "−120 POINT", "+2,100.5 POINT");
         assertThat(words("/address/" + address(TestNetwork.CAROL), "en")).contains("points frozen 0 POINT");

@@ -19,6 +19,7 @@ import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.http.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public class AccountStatements {
         }
     }
 
-    public AccountStatements(
+    AccountStatements(
             AccountHistory history, AssetLookups lots, ChainQueries queries, ChainReader chain, AssetReader assets) {
         this.history = history;
         this.lots = lots;
@@ -115,7 +116,7 @@ public class AccountStatements {
                 book.decimals(),
                 period.hasStart() ? period.fromMillis() : null,
                 period.hasEnd() ? period.untilMillis() : null,
-                period.zone().getId(),
+                period.zone().equals(ZoneOffset.UTC) ? "UTC" : period.zone().getId(),
                 period.untilMillis() <= tip.timeMillis(),
                 end.height(),
                 balance(book, start),

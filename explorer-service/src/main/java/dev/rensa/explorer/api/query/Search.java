@@ -86,7 +86,7 @@ public class Search {
         if (query.isEmpty()) {
             throw new ProblemException(
                     ExplorerProblem.EMPTY_QUERY,
-                    "The query is missing: set ?q= to a height, a hash, an id, an address or a node's name.");
+                    "The query is missing: set ?q= to a height, a hash, an id, an address, a name or a memo.");
         }
         if (query.length() > MAX_QUERY_CHARACTERS) {
             throw new ProblemException(

@@ -46,6 +46,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.assertj.core.groups.Tuple;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,19 @@ class IndexedBooksTest {
         index(other);
         assertHolders(tuple(address(ALICE), 21_005L), tuple(address(CAROL), 500L));
         assertThat(heights(ALICE, "POINT", null, null)).containsExactly(2L);
+
+        index(CAFE.upTo(1).withEmpty(8));
+        assertThat(Stream.of(
+                                "asset",
+                                "lot",
+                                "lot_history",
+                                "holding",
+                                "asset_party",
+                                "asset_transaction",
+                                "operation_memo")
+                        .map(database::count))
+                .containsOnly(0L);
+        index(CAFE);
 
         // A version without assets begins the index again, and leaves their tables as they are.
         List.of("transfer", "account WHERE allocated = 0", "block WHERE height > 0")
