@@ -54,7 +54,9 @@ class ExactInputTest {
                 String name = parameter.path("name").asText();
                 boolean number = NUMBERS.contains(parameter.at("/schema/type").asText());
                 if (number && parameter.path("in").asText().equals("query")) {
-                    String url = path.getKey().replace("{address}", TestNetwork.address(TestNetwork.ALICE));
+                    String url = path.getKey()
+                            .replace("{address}", TestNetwork.address(TestNetwork.ALICE))
+                            .replace("{asset}", "POINT");
                     refuseNumbers(url, name);
                     tested.add(path.getKey() + " " + name);
                 }
