@@ -11,7 +11,12 @@
 
     <artifactId>rensa-cli</artifactId>
     <name>Rensa command line</name>
-    <description>The commands of ./rensa that talk to a running network</description>
+    <description>The commands that talk to a running network, for ./rensa and on their own</description>
+
+    <properties>
+        <!-- The whole program: a launcher and its jars. It can be copied to any place. -->
+        <program.directory>${project.build.directory}/rensa-cli</program.directory>
+    </properties>
 
     <dependencies>
         <dependency>
@@ -27,6 +32,10 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>
@@ -38,12 +47,40 @@
     </dependencies>
 
     <build>
+        <finalName>rensa-cli</finalName>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <outputDirectory>${program.directory}/lib</outputDirectory>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>launcher</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${program.directory}</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>src/main/bin</directory>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
-                    <!-- ./rensa runs the commands with these on the class path. -->
                     <execution>
                         <id>libraries</id>
                         <phase>package</phase>
@@ -52,7 +89,7 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                            <outputDirectory>${program.directory}/lib</outputDirectory>
                             <stripVersion>true</stripVersion>
                             <overWriteSnapshots>true</overWriteSnapshots>
                         </configuration>

@@ -2,7 +2,7 @@
 
 build_artifact() {
     case $1 in
-        cli) printf '%s' "$root/cli/target/lib/rensa-protocol.jar" ;;
+        cli) printf '%s' "$root/cli/target/rensa-cli/lib/rensa-cli.jar" ;;
         network-tests) printf '%s' "$root/network-tests/target/classes" ;;
         benchmarks) printf '%s' "$root/benchmarks/target/lib/jmh-core.jar" ;;
         *) printf '%s' "$root/$1/target/quarkus-app/quarkus-run.jar" ;;

@@ -48,11 +48,11 @@ image_cache_train() {
     image_cache_await wallet 9010
     image_cache_await explorer 9020
     mkdir -p "$work/load"
-    cp -R "$root/cli/target/classes" "$root/cli/target/lib" "$work/load"
+    cp -R "$root/cli/target/rensa-cli/lib" "$work/load"
     chmod -R a+rX "$work/load"
     "$container_program" run --name "$prefix-load" --pull=never "$network" --volume "$work/load:/load:ro,z" \
         --entrypoint java "rensa/node:$(images_tag)" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
-        -cp '/load/classes:/load/lib/*' dev.rensa.cli.training.TrainingLoad "$url":{8080,8081,8090,8070} \
+        -cp '/load/lib/*' dev.rensa.cli.training.TrainingLoad "$url":{8080,8081,8090,8070} \
         || fail "The load for the AOT caches failed. The reason is above."
 }
 

@@ -61,6 +61,14 @@ maintenance_verify() {
     esac
     jdk_use
     if [ ! -d "${1:-}" ]; then
+        case " $* " in
+            *' --genesis'[=\ ]* | *' -h '* | *' --help '* | '  ') ;;
+            *)
+                [ -n "$(genesis_file)" ] || fail "Name the genesis document of the receipt's network: ./rensa verify FILE --genesis genesis.json"
+                say "Verifying with the genesis of this machine's network, $(genesis_file)." >&2
+                set -- "$@" --genesis "$(genesis_file)"
+                ;;
+        esac
         genesis_run receipt "$@"
         return
     fi

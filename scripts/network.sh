@@ -30,6 +30,7 @@ network_up() {
     for name in $(service_names); do
         process_id "$name" >/dev/null || process_start "$name"
     done
+    cli_prepare
     for name in $(service_names); do
         # shellcheck disable=SC2046
         process_await "$name" $(service_names)
@@ -85,6 +86,7 @@ network_show_urls() {
     done
     say
     say "./rensa demo plays a payment, a crash and a recovery. ./rensa down stops the network."
+    [ -z "$(genesis_file)" ] || say "docs/tutorial.md opens a café with points. ./rensa help lists the commands."
     [ "$lab" = 0 ] || say "Break the network on purpose in the lab: $(service_url explorer)/lab"
     if network_has_faucet; then
         say "Open the wallet, press Get 10 test coins, and watch them travel in the explorer."
@@ -98,21 +100,13 @@ network_has_faucet() {
     [ -z "$(genesis_file)" ] || grep -q "$FAUCET_ADDRESS" "$(genesis_file)"
 }
 
-# What speaks JSON is Java; the shell only hands over where the network is.
-network_java() {
-    "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED \
-        -cp "$root/cli/target/classes:$root/cli/target/lib/*" "$@"
-}
-
 network_demo() {
     local running
     running=$(process_running)
     [ -n "$running" ] || fail "No network is running. Start one first: ./rensa up."
     # shellcheck disable=SC2086
     process_check_ours $running
-    jdk_use
-    export RENSA_HOME=$home
-    network_java dev.rensa.cli.demo.Demo "$root/rensa" "$settings_file"
+    cli_run_here demo
 }
 
 network_status() {
@@ -132,9 +126,8 @@ network_status() {
         printf '  %-10s %-24s %s\n' "$name" "$(service_url "$name")" "$state"
     done
     if [ -n "$(process_running)" ]; then
-        jdk_use
         say
-        network_java dev.rensa.cli.status.Status "$settings_file"
+        cli_run_here status
     fi
 }
 

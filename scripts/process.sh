@@ -116,7 +116,7 @@ process_start() {
         # Ctrl+C reaches all programs of a terminal, and is to end the waiting only. Java leaves an ignored signal ignored.
         trap '' INT
         # The script's own settings must not be taken for the service's.
-        unset RENSA_HOME RENSA_JDK_SEARCH RENSA_JDK_URL RENSA_PACKAGING RENSA_WALLET_URL RENSA_API_KEY RENSA_SERVICES RENSA_JDK
+        unset RENSA_HOME RENSA_JDK_SEARCH RENSA_JDK_URL RENSA_PACKAGING RENSA_SERVICES RENSA_JDK
         cd "$(process_data "$name")" || exit 1
         exec nohup "$@" >"$log" 2>&1 </dev/null
     ) &

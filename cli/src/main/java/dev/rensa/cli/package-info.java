@@ -1,7 +1,8 @@
-/// What uses a Rensa network from outside, over HTTP.
+/// The command line, and what else uses a Rensa network from outside, over HTTP.
 ///
-/// **The package `rest` is a library, and knows nothing of the others.** Each command of `./rensa` has a package that
-/// builds on it. No package depends on a service or on Quarkus, so a command starts quickly.
+/// **A command must answer within a second.** No package therefore depends on a service or on Quarkus, only the called
+/// command is read, and the launcher in `src/main/bin` keeps the loaded classes in an archive. The commands use the
+/// public library. Demo, status and tests use the typed clients of nodes in `rest`, which take longer to load.
 @NullMarked
 package dev.rensa.cli;
 

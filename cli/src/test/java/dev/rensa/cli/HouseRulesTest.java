@@ -4,7 +4,7 @@ import dev.rensa.fixture.PackageRules;
 import java.util.Map;
 import java.util.Set;
 
-/** Commands use the REST clients, and never each other. */
+/** Commands use sessions and the terminal, which know no command. */
 class HouseRulesTest extends PackageRules {
 
     HouseRulesTest() {
@@ -13,6 +13,9 @@ class HouseRulesTest extends PackageRules {
                 Map.of(
                         "rest", Set.of(),
                         "local", Set.of(),
+                        "terminal", Set.of(),
+                        "session", Set.of("terminal", "local"),
+                        "command", Set.of("terminal", "session", "local", "demo", "status"),
                         "demo", Set.of("rest", "local"),
                         "status", Set.of("rest", "local"),
                         "training", Set.of("rest")));

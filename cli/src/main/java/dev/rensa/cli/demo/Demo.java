@@ -3,11 +3,10 @@ package dev.rensa.cli.demo;
 import dev.rensa.cli.local.NetworkSettings;
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.client.Rensa;
 import dev.rensa.protocol.api.StatusView;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,35 +14,29 @@ import java.util.List;
 public final class Demo {
     private Demo() {}
 
-    /**
-     * Exits with 0 if every step held, with 1 otherwise.
-     *
-     * @param arguments path of the script, and of the settings that {@code ./rensa up} wrote
-     */
-    public static void main(String[] arguments) {
-        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        System.exit(play(Path.of(arguments[0]), Path.of(arguments[1]), out) ? 0 : 1);
-    }
-
-    private static boolean play(Path script, Path settingsFile, PrintStream out) {
-        NetworkSettings settings = NetworkSettings.read(settingsFile);
-        RensaScript rensa = RensaScript.at(script);
-        StoryPrinter printer = new StoryPrinter(out);
+    /** Returns whether every step held. */
+    public static boolean play(RensaScript script, NetworkSettings settings, Rensa wallet, PrintStream out) {
         try {
-            DemoStage stage =
-                    new DemoStage(nodesOf(settings), Rensa.at(settings.wallet().toString()), rensa, printer);
+            DemoStage stage = new DemoStage(nodesOf(settings), wallet, script, new StoryPrinter(out));
             if (StatusView.QUORUM.equals(stage.first().status().consensus())) {
-                printer.tell(new FinalityStory(stage).steps());
+                playWithValidators(stage, settings.hasLab());
             } else {
                 playWithMiners(stage);
             }
             out.printf("%nEvery step held. Look around: %s%n", settings.explorer());
             return true;
-        } catch (StoryBrokenException e) {
+        } catch (StoryBrokenException | UnansweredException e) {
             out.printf("%nThis step does not hold: %s.%n", e.getMessage());
-            out.printf("./rensa status and ./rensa logs may say more; ./rensa up starts again what is down.%n");
             return false;
         }
+    }
+
+    private static void playWithValidators(DemoStage stage, boolean hasLab) {
+        List<Step> steps = new ArrayList<>(new FinalityStory(stage).steps());
+        if (stage.wallet().status().hasAssets()) {
+            steps.addAll(new CafeStory(stage, hasLab).steps());
+        }
+        stage.printer().tell(steps);
     }
 
     private static void playWithMiners(DemoStage stage) {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  *
  * @param nodes base addresses of node-1, node-2 and so on
  */
-public record NetworkSettings(List<URI> nodes, URI wallet, URI explorer) {
+public record NetworkSettings(List<URI> nodes, URI wallet, URI explorer, boolean hasLab) {
     public NetworkSettings {
         nodes = List.copyOf(nodes);
     }
@@ -33,7 +33,10 @@ public record NetworkSettings(List<URI> nodes, URI wallet, URI explorer) {
                 .mapToObj(index -> loopback(firstNode + index))
                 .toList();
         return new NetworkSettings(
-                nodes, loopback(number(properties, "wallet-port")), loopback(number(properties, "explorer-port")));
+                nodes,
+                loopback(number(properties, "wallet-port")),
+                loopback(number(properties, "explorer-port")),
+                "1".equals(properties.getProperty("lab")));
     }
 
     /** Name of a node as {@code ./rensa} knows it, by its position in {@link #nodes}. */

@@ -68,6 +68,15 @@ public final class JsonClient {
                 type);
     }
 
+    <T> T put(String path, Object body, Class<T> type) {
+        return send(
+                request(path)
+                        .header("Content-Type", "application/json")
+                        .PUT(BodyPublishers.ofString(write(body)))
+                        .build(),
+                type);
+    }
+
     /** PUT or DELETE without a body. */
     <T> T call(String method, String path, Class<T> type) {
         return send(request(path).method(method, BodyPublishers.noBody()).build(), type);

@@ -3,6 +3,7 @@ package dev.rensa.cli.rest;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.BlockView;
+import dev.rensa.protocol.api.ClockRequest;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.MineRequest;
 import dev.rensa.protocol.api.MinedView;
@@ -22,6 +23,7 @@ import dev.rensa.protocol.transaction.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,6 +145,11 @@ public final class NodeClient {
     /** Arms this validator for a version of the rules. */
     public ValidatorsView arm(int rules, boolean force) {
         return http.call("PUT", "/validators/rules/" + rules + "?force=" + force, ValidatorsView.class);
+    }
+
+    /** Moves the ledger's clock forward, on a validator with a lab. */
+    public StatusView.LedgerView moveClock(Instant time) {
+        return http.put("/lab/clock", new ClockRequest(time.toEpochMilli()), StatusView.LedgerView.class);
     }
 
     /** Proof that a transaction is final, as the node writes it. */

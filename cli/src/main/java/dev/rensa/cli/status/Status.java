@@ -7,8 +7,6 @@ import dev.rensa.cli.rest.UnansweredException;
 import dev.rensa.protocol.api.StatusView;
 import java.io.PrintStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,18 +16,8 @@ import java.util.Optional;
 public final class Status {
     private Status() {}
 
-    /**
-     * Prints one line a node, then the verdict.
-     *
-     * @param arguments path of the settings that {@code ./rensa up} wrote
-     */
-    public static void main(String[] arguments) {
-        print(
-                NetworkSettings.read(Path.of(arguments[0])).nodes(),
-                new PrintStream(System.out, true, StandardCharsets.UTF_8));
-    }
-
-    static void print(List<URI> nodes, PrintStream out) {
+    /** Prints one line a node, then the verdict. */
+    public static void print(List<URI> nodes, PrintStream out) {
         List<StatusView> answers = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (int index = 0; index < nodes.size(); index++) {

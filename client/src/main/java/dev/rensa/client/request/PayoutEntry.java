@@ -35,6 +35,11 @@ public final class PayoutEntry {
         return new PayoutEntry(json.with("memo", memo), asset);
     }
 
+    /** For coins: a fee instead of the wallet's choice. */
+    public PayoutEntry fee(Coins fee) {
+        return new PayoutEntry(json.with("fee", fee.mon()), asset);
+    }
+
     /** Its asset; empty for coins. */
     public Optional<String> asset() {
         return Optional.ofNullable(asset);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.cli.local.RensaScript;
 import dev.rensa.cli.rest.NodeClient;
+import dev.rensa.network.document.Tutorial;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,29 +12,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./rensa up --quorum 4}, its demo, and the receipt of a payment of it. */
-@Tag("smoke")
+/** {@code ./rensa up --quorum 4}, its demo and the tutorial. They share one network, because its start takes long. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumDemoIT {
     private static final String PORT_OFFSET = "23000";
     private static final URI NODE = URI.create("http://127.0.0.1:31081");
+    private static final URI WALLET = URI.create("http://127.0.0.1:31090");
     private static final Pattern TRANSACTION = Pattern.compile("/transactions/([0-9a-f]{64})/receipt");
 
     @TempDir
-    Path home;
+    static Path home;
 
     @TempDir
     Path work;
 
-    private RensaScript rensa;
+    private static RensaScript rensa;
 
-    @BeforeEach
-    void startTheNetwork() {
+    @BeforeAll
+    static void startTheNetwork() {
         rensa = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
                 .with("RENSA_HOME", home);
@@ -42,17 +47,23 @@ class QuorumDemoIT {
         assertThat(up.exitCode()).isZero();
     }
 
-    @AfterEach
-    void leaveNothingBehind() {
+    @AfterAll
+    static void leaveNothingBehind() {
         rensa.run("reset", "--yes");
     }
 
     @Test
+    @Order(1)
+    @Tag("smoke")
     void shouldProveAPaymentOfTheDemo() throws IOException {
         var demo = rensa.run("demo");
         System.out.println(demo.output());
         assertThat(demo.output())
-                .contains("is final on node-1, node-2, node-3, node-4", "signed that it is final", "Every step held");
+                .contains(
+                        "is final on node-1, node-2, node-3, node-4",
+                        "signed that it is final",
+                        "700 DEMO1 issued, 120 redeemed, 80 expired, 500 outstanding",
+                        "Every step held");
         assertThat(demo.exitCode()).isZero();
 
         Matcher transaction = TRANSACTION.matcher(demo.output());
@@ -61,7 +72,7 @@ class QuorumDemoIT {
                 new String(new NodeClient("node-1", NODE).receipt(transaction.group(1)), StandardCharsets.UTF_8);
         Path genesis = home.resolve("network/genesis.json");
         Path file = Files.writeString(work.resolve("mine.json"), receipt);
-        var valid = rensa.run("verify", file.toString(), "--genesis", genesis.toString());
+        var valid = rensa.run("verify", file.toString());
         assertThat(valid.output()).contains("The receipt is valid", "amount       1 RNS");
         assertThat(valid.exitCode()).isZero();
 
@@ -69,7 +80,22 @@ class QuorumDemoIT {
         var changed = rensa.run("verify", file.toString(), "--genesis", genesis.toString());
         assertThat(changed.output()).contains("The receipt is invalid");
         assertThat(changed.exitCode()).isEqualTo(1);
+    }
 
+    @Test
+    @Order(2)
+    void shouldDoWhatTheTutorialSays() throws IOException {
+        Tutorial.read("tutorial.md")
+                .sections("On this machine", "From Java")
+                // ./rensa finds the wallet through its folder. The Java program needs to be told its port.
+                .replacing("\"$JAVA_HOME/bin/java\"", "RENSA_WALLET_URL=" + WALLET + " \"$JAVA_HOME/bin/java\"")
+                .play(work, home, "");
+    }
+
+    @Test
+    @Order(3)
+    @Tag("smoke")
+    void shouldKeepItsValidatorsAndAConsistentStore() {
         assertThat(rensa.run("up", "--quorum", "3", "--no-build").output()).contains("another number of validators");
 
         assertThat(rensa.run("down").exitCode()).isZero();

@@ -85,7 +85,7 @@ class LeftOverBuildTest {
             put(checkout, module + "/src/main/java/A.java");
             put(checkout, module + "/target/quarkus-app/quarkus-run.jar");
         }
-        put(checkout, "cli/target/lib/rensa-protocol.jar");
+        put(checkout, "cli/target/rensa-cli/lib/rensa-cli.jar");
         Instant builtAt = Instant.now().minus(Duration.ofHours(1));
         setDates(checkout, builtAt);
         Files.setLastModifiedTime(put(checkout, "home/built"), FileTime.from(builtAt.plusSeconds(60)));

@@ -1,0 +1,135 @@
+package dev.rensa.cli;
+
+import dev.rensa.cli.session.Explainer;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The command line. {@code ./rensa} calls it, and docs/cli.md describes it. */
+public final class RensaCli {
+
+    private static final Set<String> FLAGS = Set.of("--json", "--yes");
+    private static final Set<String> ADDRESSES = Set.of("--wallet-url", "--node-url");
+    private static final Set<String> HELP = Set.of("-h", "--help");
+
+    private final Terminal terminal;
+    private final WalletSession session;
+
+    RensaCli(Terminal terminal) {
+        this.terminal = terminal;
+        this.session = new WalletSession(terminal);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
+    public static void main(String[] arguments) {
+        Console console = System.console();
+        Terminal terminal = new Terminal(
+                System.in,
+                utf8(FileDescriptor.out),
+                utf8(FileDescriptor.err),
+                System.getenv(),
+                console != null && console.isTerminal());
+        // An orderly exit would wait a third of a second for the HTTP client's thread.
+        Runtime.getRuntime().halt(new RensaCli(terminal).run(List.of(arguments)));
+    }
+
+    /** Runs one command, and returns its exit status. */
+    int run(List<String> arguments) {
+        try {
+            execute(commandFirst(arguments));
+            return ExitStatus.DONE.number();
+        } catch (RuntimeException e) {
+            if (arguments.contains("--json")) {
+                terminal.expectJson();
+            }
+            CommandFailure failure =
+                    e instanceof ParameterException wrong ? misused(wrong) : new Explainer(session).explain(cause(e));
+            terminal.report(failure);
+            return failure.status().number();
+        }
+    }
+
+    private void execute(List<String> words) {
+        if (words.stream().anyMatch(word -> word.indexOf('\uFFFD') >= 0)) {
+            throw CommandFailure.usage("An argument has characters that this locale cannot read. Set LC_ALL=C.UTF-8.");
+        }
+        CommandLine root = new CommandCatalog(session).load(words.getFirst());
+        root.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
+        CommandLine command = root.getSubcommands().get(words.getFirst());
+        boolean isBare = words.size() == 1 || (words.get(1).startsWith("-") && !HELP.contains(words.get(1)));
+        if (command != null && isBare && !command.getSubcommands().isEmpty()) {
+            words.add(1, command.getSubcommands().containsKey("list") ? "list" : "--help");
+        }
+        new CommandLine.RunLast().execute(root.parseArgs(words.toArray(String[]::new)));
+    }
+
+    /** Lets common options stand before the command, and turns {@code help pay} into {@code pay --help}. */
+    private static List<String> commandFirst(List<String> arguments) {
+        int leading = 0;
+        while (leading < arguments.size()) {
+            String word = arguments.get(leading);
+            if (!FLAGS.contains(word) && !ADDRESSES.contains(word.replaceFirst("=.*", ""))) {
+                break;
+            }
+            leading += ADDRESSES.contains(word) ? 2 : 1;
+        }
+        if (leading >= arguments.size()) {
+            return new ArrayList<>(List.of("--help"));
+        }
+        List<String> words = new ArrayList<>(arguments);
+        Collections.rotate(words, -leading);
+        if (words.getFirst().equals("help")) {
+            words.removeFirst();
+            words.add("--help");
+        }
+        return words;
+    }
+
+    private static CommandFailure misused(ParameterException wrong) {
+        if (wrong.getCause() instanceof CommandFailure failure) {
+            return failure;
+        }
+        CommandSpec command = wrong.getCommandLine().getCommandSpec();
+        String what = String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", "");
+        if (wrong instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            // What follows an unknown option may be a secret.
+            String word = unmatched.getUnmatched().getFirst().replaceFirst("=.*", "");
+            String kind =
+                    word.startsWith("-") ? "option" : command.subcommands().isEmpty() ? "place for" : "command";
+            what = "there is no " + kind + " '" + word + "'"
+                    + (kind.equals("place for") ? "; put text with spaces in quotes" : "");
+            if (word.matches("--(api-|admin-)?key")) {
+                what += "; keys come from RENSA_API_KEY and RENSA_ADMIN_KEY";
+            }
+        }
+        return CommandFailure.usage(Display.sentence(what) + " See `" + command.qualifiedName() + " --help`.");
+    }
+
+    private static Throwable cause(RuntimeException thrown) {
+        return thrown instanceof CommandLine.ExecutionException
+                ? Objects.requireNonNullElse(thrown.getCause(), thrown)
+                : thrown;
+    }
+
+    private static PrintStream utf8(FileDescriptor stream) {
+        return new PrintStream(new FileOutputStream(stream), true, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.NameBook;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.view.PaymentApproval;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Payments that a policy holds for a second person. */
+@Command(name = "approval", description = "Decide about payments that need a second person.")
+public final class ApprovalCommands {
+
+    private static final String ID = "the id of the approval";
+
+    private ApprovalCommands() {}
+
+    @Command(name = "list", description = "List what waits for a decision.", footer = "approval list")
+    static void list(@Mixin Listing listing, @Mixin WalletSession session) {
+        List<PaymentApproval> approvals =
+                listing.take(session.rensa().approvals().waiting().all());
+        listing.show(
+                "approvals",
+                approvals.stream().map(PaymentApproval::json).toList(),
+                table(approvals, session),
+                session.terminal());
+    }
+
+    @Command(
+            name = "approve",
+            description = {
+                "Approve somebody else's request.",
+                "It shows the request and asks first, unless you add --yes."
+            },
+            footer = "approval approve ID")
+    static void approve(@Parameters(paramLabel = "ID", description = ID) String id, @Mixin WalletSession session) {
+        Terminal terminal = session.terminal();
+        table(List.of(session.rensa().approvals().get(id)), session).lines().forEach(terminal::note);
+        terminal.confirm("Approve this?");
+        PaymentApproval approval = session.rensa().approvals().approve(id);
+        terminal.result(approval.json());
+        terminal.say("Approved."
+                + approval.paymentId()
+                        .map(payment -> " " + terminal.command("payment wait " + payment) + " waits for it.")
+                        .orElse(""));
+    }
+
+    @Command(name = "refuse", description = "Refuse a request.", footer = "approval refuse ID")
+    static void refuse(@Parameters(paramLabel = "ID", description = ID) String id, @Mixin WalletSession session) {
+        session.terminal().result(session.rensa().approvals().refuse(id).json());
+        session.terminal().say("Refused. It will not be paid.");
+    }
+
+    private static TextTable table(List<PaymentApproval> approvals, WalletSession session) {
+        TextTable table = new TextTable(3).row("ASKED BY", "WALLET", "WHAT", "AMOUNT", "", "FROM", "TO", "MEMO", "ID");
+        for (PaymentApproval approval : approvals) {
+            String wallet = NameBook.of(session.rensa().wallets().get(approval.walletId()));
+            for (PaymentPart part : PaymentPart.of(approval.json(), session)) {
+                table.row(
+                        approval.requestedBy(),
+                        wallet,
+                        part.kind(),
+                        part.amount(),
+                        part.symbol(),
+                        part.from().map(session.names()::nameOf).orElse(wallet),
+                        // A beginning or a name could be imitated.
+                        part.to().orElse(""),
+                        part.memo(),
+                        approval.id());
+            }
+        }
+        return table;
+    }
+}

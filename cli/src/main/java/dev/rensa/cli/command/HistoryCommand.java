@@ -1,0 +1,105 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.PeriodOptions;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PaymentState;
+import dev.rensa.client.view.Received;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Finds payments. */
+public final class HistoryCommand {
+
+    private static final Set<PaymentState> OF_RECEIVED =
+            Set.of(PaymentState.MINED, PaymentState.FINAL, PaymentState.ORPHANED);
+
+    private HistoryCommand() {}
+
+    @Command(
+            name = "history",
+            description = {
+                "List what a wallet has sent and received, newest first.",
+                "Without a wallet, it lists what all wallets have sent."
+            },
+            footer = {
+                "history hanako --memo \"order 4711\"",
+                "history --state failed --month 2026-11",
+                "history cafe --asset POINT --with hanako"
+            })
+    static void history(
+            @Parameters(arity = "0..1", paramLabel = "WALLET", description = "its name") @Nullable String name,
+            @Mixin Filters filters,
+            @Mixin PeriodOptions period,
+            @Option(names = "--zone", paramLabel = "ZONE", description = BalanceCommand.ZONE) @Nullable
+                    ZoneId chosenZone,
+            @Option(names = "--ids", description = "also show the ids of sent payments") boolean withIds,
+            @Mixin Listing listing,
+            @Mixin WalletSession session) {
+        ZoneId zone = chosenZone == null ? ZoneId.systemDefault() : chosenZone;
+        RensaWallet wallet = name == null ? null : session.names().wallet(name);
+        Where where = period.limit(filters.where(session), session.today(zone), zone);
+        List<Payment> sent = filters.state == PaymentState.ORPHANED
+                ? List.of()
+                : listing.take((wallet == null ? session.rensa().payments().sent(where) : wallet.sent(where)).all());
+        List<Received> received = wallet != null && filters.permitReceived()
+                ? listing.take(wallet.received(where).all())
+                : List.of();
+        List<HistoryLine> lines = listing.take(HistoryLine.merge(sent, received).stream());
+        TextTable table =
+                new TextTable(2).row("TIME", "WHAT", "AMOUNT", "", "FROM", "TO", "STATE", "MEMO", withIds ? "ID" : "");
+        if (!session.terminal().wantsJson()) {
+            lines.forEach(line -> line.addTo(table, zone, withIds, session));
+        }
+        listing.show("payments", lines.stream().map(HistoryLine::json).toList(), table, session.terminal());
+    }
+
+    /** All conditions must hold. */
+    static final class Filters {
+
+        @Option(names = "--memo", paramLabel = "TEXT", description = "with exactly this memo")
+        @Nullable
+        String memo;
+
+        @Option(names = "--state", paramLabel = "STATE", description = "such as submitted, final, failed or expired")
+        @Nullable
+        PaymentState state;
+
+        @Option(names = "--asset", paramLabel = "ASSET", description = "only this asset, or the coin's symbol")
+        @Nullable
+        String symbol;
+
+        @Option(names = "--with", paramLabel = "NAME", description = "sent to or received from " + PayCommands.PARTY)
+        @Nullable
+        String party;
+
+        @Option(names = "--idempotency-key", paramLabel = "KEY", description = "sent with this key")
+        @Nullable
+        String key;
+
+        Where where(WalletSession session) {
+            Where where = symbol == null
+                    ? Where.any()
+                    : session.isCoin(symbol)
+                            ? Where.coins()
+                            : Where.asset(session.asset(symbol).symbol());
+            where = memo == null ? where : where.memo(memo);
+            where = state == null ? where : where.state(state);
+            where = party == null ? where : where.counterparty(session.names().address(party));
+            return key == null ? where : where.idempotencyKey(key);
+        }
+
+        boolean permitReceived() {
+            return key == null && (state == null || OF_RECEIVED.contains(state));
+        }
+    }
+}

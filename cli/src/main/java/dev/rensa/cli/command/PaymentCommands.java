@@ -1,0 +1,106 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.PaymentJournal;
+import dev.rensa.client.error.NotFinalException;
+import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.view.Payment;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Looks after one sent payment. */
+@Command(name = "payment", description = "Show, wait for or cancel a payment.")
+public final class PaymentCommands {
+
+    static final String ID = "the id of a sent payment";
+
+    private static final String TIMEOUT = "how long to wait for its end (default: 180)";
+
+    private PaymentCommands() {}
+
+    @Command(name = "show", description = "Show a payment and its state.", footer = "payment show ID")
+    static void show(@Parameters(paramLabel = "ID", description = ID) String id, @Mixin WalletSession session) {
+        describe(session.rensa().payments().get(id), session);
+    }
+
+    @Command(name = "wait", description = "Wait until a payment is final.", footer = "payment wait ID")
+    static void await(
+            @Parameters(paramLabel = "ID", description = ID) String id,
+            @Option(names = "--timeout", defaultValue = "180", paramLabel = "SECONDS", description = TIMEOUT)
+                    int seconds,
+            @Mixin WalletSession session) {
+        describe(awaitFinal(session.rensa().payments().get(id), seconds, session), session);
+    }
+
+    @Command(
+            name = "cancel",
+            description = {
+                "Try to cancel a payment that is not final.",
+                "The exit status is 0 only if it has ended unpaid."
+            },
+            footer = "payment cancel ID")
+    static void cancel(
+            @Parameters(paramLabel = "ID", description = ID) String id,
+            @Option(names = "--timeout", defaultValue = "180", paramLabel = "SECONDS", description = TIMEOUT)
+                    int seconds,
+            @Mixin WalletSession session) {
+        PaymentJournal payments = session.rensa().payments();
+        Payment payment = payments.get(id);
+        try {
+            awaitFinal(payment.state().hasEnded() ? payment : payments.cancel(payment), seconds, session);
+        } catch (PaymentFailedException unpaid) {
+            describe(unpaid.payment(), session);
+            return;
+        }
+        throw new CommandFailure(
+                ExitStatus.REFUSED,
+                "paid",
+                "The payment is final, so nothing can cancel it. Ask its recipient to pay it back.");
+    }
+
+    private static Payment awaitFinal(Payment payment, int seconds, WalletSession session) {
+        try (var _ = session.terminal().progress("Waiting for finality")) {
+            return session.rensa().payments().awaitFinal(payment, Duration.ofSeconds(seconds));
+        } catch (NotFinalException open) {
+            String message = "The payment is " + open.payment().state().code() + ", and may still be paid. "
+                    + session.terminal().command("payment wait " + payment.id()) + " waits longer.";
+            throw new CommandFailure(ExitStatus.OPEN, "not-final", message)
+                    .with("payment", open.payment().json());
+        }
+    }
+
+    private static void describe(Payment payment, WalletSession session) {
+        Terminal terminal = session.terminal();
+        terminal.result(payment.json());
+        TextTable table = new TextTable();
+        for (PaymentPart part : PaymentPart.of(payment.json(), session)) {
+            table.row(
+                    part.kind(),
+                    (part.amount() + " " + part.symbol()).strip()
+                            + part.from()
+                                    .map(from -> " from " + session.names().nameOf(from))
+                                    .orElse("")
+                            + part.to()
+                                    .map(to -> " to " + session.names().nameOf(to))
+                                    .orElse(""));
+            if (!part.memo().isEmpty()) {
+                table.row("memo", part.memo());
+            }
+        }
+        table.row("fee", Display.amount(session.quantity(payment.fee())));
+        payment.reason().ifPresent(reason -> table.row("reason", reason));
+        payment.idempotencyKey().ifPresent(key -> table.row("idempotency key", key));
+        payment.transactionId().ifPresent(id -> table.row("transaction", id));
+        payment.height().ifPresent(height -> table.row("block", height));
+        terminal.say("Payment " + payment.id() + " is " + payment.state().code() + ".");
+        terminal.say(table);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.rensa.cli.command;
+
+import dev.rensa.cli.session.NameBook;
+import dev.rensa.cli.session.Sending;
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.cli.terminal.UserFiles;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.WalletDirectory;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.json.JsonObject;
+import dev.rensa.client.request.NewWallet;
+import dev.rensa.client.view.Payment;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Creates and lists wallets. */
+@Command(name = "wallet", description = "Create, import and list wallets.")
+public final class WalletCommands {
+
+    private static final int MAX_WORDS_BYTES = 4_096;
+
+    private WalletCommands() {}
+
+    @Command(
+            name = "create",
+            description = {
+                "Create a wallet, unless one has this name.",
+                "The wallet service keeps the keys, and its backup contains them. Recovery words are never shown, because"
+                        + " terminals and logs keep what they show. Only --save-words keeps them."
+            },
+            footer = {
+                "wallet create cafe --coins 10 --save-words cafe-words.txt",
+                "wallet create customer-1234 --label \"Hanako Yamada\""
+            })
+    static void create(
+            @Parameters(paramLabel = "NAME", description = "its unique reference") String name,
+            @Option(names = "--label", paramLabel = "TEXT", description = "its name on pages (default: NAME)") @Nullable
+                    String label,
+            @Option(names = "--coins", paramLabel = "AMOUNT", description = "test coins from the faucet, only once")
+                    @Nullable
+                    BigDecimal amount,
+            @Option(
+                            names = "--save-words",
+                            paramLabel = "FILE",
+                            description = "write the recovery words to this new file")
+                    @Nullable
+                    Path wordsFile,
+            @Mixin Sending sending) {
+        WalletSession session = sending.session();
+        Terminal terminal = session.terminal();
+        Coins coins = amount == null ? null : PayCommands.testCoins(amount, session);
+        boolean exists = !session.names().wallets(name).isEmpty();
+        RensaWallet wallet = exists ? session.names().wallet(name) : make(name, label, wordsFile, session);
+        terminal.say(exists ? "The wallet " + name + " exists already." : "Created the wallet " + name + ".");
+        terminal.say(new TextTable().row("address", wallet.address()));
+        if (wordsFile != null) {
+            terminal.note(
+                    wallet.mnemonic().isPresent()
+                            ? "Its recovery words are in " + wordsFile + ". Whoever has them can spend everything."
+                            : "No words were written, because only the first creation has them. A backup of the service has the keys.");
+        }
+        JsonObject result = wallet.json().with("mnemonic", null).with("created", !exists);
+        if (coins != null) {
+            sending.defaultKey("first-coins-" + wallet.id() + "-" + coins.mon());
+            Payment payment = sending.send(session.rensa().faucet(coins, wallet.address()));
+            sending.tell(payment, "the faucet's first " + Display.amount(session.quantity(coins)) + " for " + name);
+            result = result.with("faucet", payment.json());
+        }
+        terminal.result(result);
+    }
+
+    private static RensaWallet make(
+            String name, @Nullable String label, @Nullable Path wordsFile, WalletSession session) {
+        NewWallet request = request(name, label, session);
+        if (wordsFile == null) {
+            return session.rensa().wallets().create(request);
+        }
+        // The words come only once, so their file must exist first.
+        UserFiles.createSecret(wordsFile);
+        Optional<String> words = Optional.empty();
+        try {
+            RensaWallet wallet = session.rensa().wallets().create(request);
+            words = wallet.mnemonic();
+            words.ifPresent(text -> UserFiles.write(wordsFile, (text + "\n").getBytes(StandardCharsets.UTF_8)));
+            return wallet;
+        } finally {
+            if (words.isEmpty()) {
+                UserFiles.delete(wordsFile);
+            }
+        }
+    }
+
+    private static NewWallet request(String name, @Nullable String label, WalletSession session) {
+        if (session.names().contact(name).isPresent()) {
+            throw CommandFailure.usage("A contact has the name '" + name + "'. Choose another one for the wallet.");
+        }
+        return NewWallet.labelled(label == null ? name : label).reference(name);
+    }
+
+    @Command(
+            name = "import",
+            description = {
+                "Create a wallet from recovery words.",
+                "A passphrase of the words comes from RENSA_WORDS_PASSPHRASE."
+            },
+            footer = "wallet import cafe --words network/owner-words.txt")
+    static void importWords(
+            @Parameters(paramLabel = "NAME", description = "its unique reference") String name,
+            @Option(
+                            names = "--words",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "the file with the words; - is standard input")
+                    Path file,
+            @Mixin WalletSession session) {
+        Terminal terminal = session.terminal();
+        String words = new String(UserFiles.read(file, MAX_WORDS_BYTES, terminal), StandardCharsets.UTF_8);
+        NewWallet request = request(name, null, session).mnemonic(words.strip());
+        RensaWallet wallet = session.rensa()
+                .wallets()
+                .create(terminal.variable("RENSA_WORDS_PASSPHRASE")
+                        .map(request::passphrase)
+                        .orElse(request));
+        terminal.result(wallet.json());
+        terminal.say("Imported the wallet " + name + ".");
+        terminal.say(new TextTable().row("address", wallet.address()));
+    }
+
+    @Command(
+            name = "list",
+            description = "List wallets, oldest first.",
+            footer = {"wallet list", "wallet list customer-12"})
+    static void list(
+            @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "the beginning of a reference or a label")
+                    @Nullable
+                    String prefix,
+            @Mixin Listing listing,
+            @Mixin WalletSession session) {
+        WalletDirectory directory = session.rensa().wallets();
+        List<RensaWallet> wallets = listing.take((prefix == null ? directory.list() : directory.search(prefix)).all());
+        TextTable table = new TextTable().row("NAME", "LABEL", "ADDRESS");
+        wallets.forEach(wallet -> table.row(
+                NameBook.of(wallet),
+                wallet.label().equals(NameBook.of(wallet)) ? "" : wallet.label(),
+                wallet.address()));
+        listing.show("wallets", wallets.stream().map(RensaWallet::json).toList(), table, session.terminal());
+    }
+
+    @Command(
+            name = "address",
+            description = "Write only the address of a wallet or a contact.",
+            footer = "wallet address hanako")
+    static void address(
+            @Parameters(paramLabel = "NAME", description = "a wallet or a contact") String name,
+            @Mixin WalletSession session) {
+        String address = session.names().address(name);
+        session.terminal().result(JsonObject.EMPTY.with("address", address));
+        session.terminal().say(address);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.rensa.cli.demo;
+
+import dev.rensa.client.Rensa;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.amount.Quantity;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.receipt.ProvenPayment;
+import dev.rensa.client.receipt.ReceiptVerifier;
+import dev.rensa.client.request.DefaultValidity;
+import dev.rensa.client.request.NewAsset;
+import dev.rensa.client.request.Operation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Points that are issued, spent, moved to a new card and expire, and a proof of the figures.
+ *
+ * <p>Only a past day can be proven, and a demo must not move a network's clock by hours. Each run therefore defines an
+ * asset of its own, with an offset from UTC at which a day is about to end.
+ */
+final class CafeStory {
+
+    /** The steps of the day must fit into this time. The lab then skips the rest. */
+    private static final Duration DAY_WITH_LAB = Duration.ofMinutes(2);
+
+    /** Without a lab, the story waits for the rest. */
+    private static final Duration DAY_WITHOUT_LAB = Duration.ofSeconds(30);
+
+    private final DemoStage stage;
+    private final StoryPrinter printer;
+    private final Rensa rensa;
+    private final boolean hasLab;
+    private final RensaWallet cafe;
+    private final RensaWallet card;
+    private final RensaWallet newCard;
+
+    /** Filled by the first step, for the later ones. */
+    private String symbol = "";
+
+    private Instant midnight = Instant.EPOCH;
+    private LocalDate day = LocalDate.EPOCH;
+
+    CafeStory(DemoStage stage, boolean hasLab) {
+        this.stage = stage;
+        this.printer = stage.printer();
+        this.rensa = stage.wallet();
+        this.hasLab = hasLab;
+        this.cafe = stage.a();
+        this.card = stage.b();
+        this.newCard = rensa.wallets().getOrCreate("B's new card of the demo");
+    }
+
+    List<Step> steps() {
+        return List.of(
+                new Step("A opens a café with points of its own", this::define),
+                new Step("B earns 500 points, and a bonus of 200 for today only", this::issue),
+                new Step("B spends 120 points", this::redeem),
+                new Step("B loses the card: A freezes it and moves its points to a new one", this::replaceCard),
+                new Step("The day ends, and the rest of the bonus expires", this::endTheDay),
+                new Step("The validators certify the day, and anybody can verify that offline", this::prove));
+    }
+
+    private void define() {
+        int run = 1;
+        while (rensa.assets().find("DEMO" + run).isPresent()) {
+            run++;
+        }
+        symbol = "DEMO" + run;
+        midnight = now().plus(hasLab ? DAY_WITH_LAB : DAY_WITHOUT_LAB)
+                .truncatedTo(ChronoUnit.MINUTES)
+                .plusSeconds(60);
+        ZoneOffset offset = offsetWithMidnightAt(midnight);
+        day = LocalDate.ofInstant(midnight, offset).minusDays(1);
+        cafe.define(NewAsset.of(symbol, "Café points of the demo")
+                        .offset(offset)
+                        .validity(DefaultValidity.months(6))
+                        .controllable())
+                .sendAndWait();
+        printer.say("%s is valid for six months. Its days end at midnight UTC%s, which is soon.", symbol, offset);
+    }
+
+    /** An offset from -12:00 up to +12:00. The time is a whole minute. */
+    static ZoneOffset offsetWithMidnightAt(Instant time) {
+        long day = Duration.ofDays(1).toSeconds();
+        return ZoneOffset.ofTotalSeconds((int) (Math.floorMod(day / 2 - time.getEpochSecond(), day) - day / 2));
+    }
+
+    private void issue() {
+        cafe.perform(
+                        Operation.issue(points(500), card.address()).memo("order 4711"),
+                        Operation.issue(points(200), card.address(), day).memo("opening bonus"))
+                .sendAndWait();
+        expect("B", card, 700);
+    }
+
+    private void redeem() {
+        card.redeem(points(120), cafe.address()).memo("order 4712").sendAndWait();
+        expect("B", card, 580);
+    }
+
+    private void replaceCard() {
+        cafe.perform(
+                        Operation.freeze(symbol, card.address()),
+                        Operation.reclaimAll(symbol, card.address(), newCard.address()))
+                .memo("card lost")
+                .sendAndWait();
+        expect("The lost card", card, 0);
+        expect("The new card", newCard, 580);
+        try {
+            card.redeem(points(1), cafe.address()).sendAndWait();
+        } catch (RefusalException e) {
+            StoryPrinter.check(
+                    e.reason() == RefusalReason.ACCOUNT_FROZEN, "The lost card is not frozen: %s", e.detail());
+            printer.say("Whoever finds the lost card is refused: %s", e.code());
+            return;
+        }
+        throw new StoryBrokenException("The lost card still pays");
+    }
+
+    private void endTheDay() {
+        long seconds = Math.max(0, Duration.between(now(), midnight).toSeconds());
+        if (hasLab) {
+            stage.first().moveClock(midnight);
+            printer.say("The lab moves the ledger's clock forward by the %d s that are left.", seconds);
+        } else {
+            printer.say("This network has no lab, so the demo waits %d s for midnight.", seconds);
+        }
+        StoryPrinter.await(
+                DemoStage.WALLET_LIMIT.plusSeconds(seconds),
+                () -> rensa.assets().get(symbol).today().isAfter(day),
+                () -> "The day has not ended");
+        expect("The new card", newCard, 500);
+    }
+
+    private void prove() {
+        String proof = rensa.payments()
+                .receipt(cafe.certify(symbol, day, day).sendAndWait().id());
+        ProvenPayment.Period proven =
+                ReceiptVerifier.of(rensa.genesis()).verify(proof).statements().getFirst();
+        List<Quantity> figures = List.of(
+                proven.issued(),
+                proven.redeemed(),
+                proven.expired(),
+                proven.closing().outstanding());
+        StoryPrinter.check(
+                figures.equals(List.of(points(700), points(120), points(80), points(500))),
+                "The proof has other figures: %s",
+                figures);
+        printer.say(
+                "Verified with the genesis alone: on %s, %s issued, %s redeemed, %s expired, %s outstanding.",
+                day,
+                proven.issued(),
+                proven.redeemed().value(),
+                proven.expired().value(),
+                proven.closing().outstanding().value());
+        printer.say(
+                "Your own proof: ./rensa statement %s --to %s --proof proof.json && ./rensa verify proof.json",
+                symbol, day);
+        if (hasLab) {
+            printer.say(
+                    "Watch the other 500 expire: ./rensa clock +7months && ./rensa statement %s --from %s",
+                    symbol, day);
+        }
+    }
+
+    private void expect(String who, RensaWallet wallet, long amount) {
+        StoryPrinter.await(
+                DemoStage.WALLET_LIMIT,
+                () -> wallet.balance(symbol).equals(points(amount)),
+                () -> who + " has " + wallet.balance(symbol) + ", not " + amount);
+        String lots = wallet.holdings(symbol).stream()
+                .flatMap(held -> held.lots().stream())
+                .map(lot -> lot.quantity().value()
+                        + lot.lastDay().map(last -> " until " + last).orElse(""))
+                .collect(Collectors.joining(", "));
+        printer.say("%s has %s%s", who, points(amount), lots.isEmpty() ? "" : ": " + lots);
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(
+                Objects.requireNonNull(stage.first().status().ledger()).timeMillis());
+    }
+
+    private Quantity points(long amount) {
+        return Quantity.of(amount, symbol);
+    }
+}

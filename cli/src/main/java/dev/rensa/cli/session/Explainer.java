@@ -1,0 +1,178 @@
+package dev.rensa.cli.session;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.ApprovalPendingException;
+import dev.rensa.client.error.NotFinalException;
+import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.error.PayoutIncompleteException;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.UnknownOutcomeException;
+import dev.rensa.client.error.WalletUnavailableException;
+import dev.rensa.client.receipt.UnprovenReceiptException;
+import dev.rensa.client.view.Payment;
+import dev.rensa.client.view.PaymentApproval;
+import dev.rensa.client.view.PayoutSummary;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Turns whatever ends a command into sentences with a way out, and an exit status. */
+public final class Explainer {
+
+    private static final Pattern MON = Pattern.compile("\\b([0-9]{1,18}) mon\\b");
+
+    private final WalletSession session;
+    private final Terminal terminal;
+
+    public Explainer(WalletSession session) {
+        this.session = session;
+        this.terminal = session.terminal();
+    }
+
+    public CommandFailure explain(Throwable thrown) {
+        return switch (thrown) {
+            case CommandFailure failure -> failure;
+            case RefusalException refusal -> refused(refusal);
+            case WalletUnavailableException unavailable -> unavailable(unavailable);
+            case UnknownOutcomeException unknown -> unknown(unknown);
+            case NotFinalException open -> notFinal(open.payment());
+            case PaymentFailedException failed -> failed(failed.payment());
+            case ApprovalPendingException pending -> pending(pending.approval());
+            case PayoutIncompleteException incomplete -> incomplete(incomplete.payout());
+            case UnprovenReceiptException unproven ->
+                new CommandFailure(
+                        ExitStatus.REFUSED, "invalid-receipt", Display.sentence(String.valueOf(unproven.getMessage())));
+            default -> internal(thrown);
+        };
+    }
+
+    private CommandFailure refused(RefusalException refusal) {
+        String detail = Display.sentence(plain(refusal.detail()));
+        String message = switch (refusal.code()) {
+            case "", "not-acceptable" ->
+                session.url() + " is not a Rensa wallet (HTTP " + refusal.status()
+                        + "). Check --wallet-url and RENSA_WALLET_URL.";
+            case "not-found" ->
+                session.url()
+                        + " is not a wallet, or its version is too old for this command. Check --wallet-url and RENSA_WALLET_URL.";
+            case "credentials-required" ->
+                "This wallet needs a key. Put it into the environment variable RENSA_API_KEY.";
+            case "credentials-refused" ->
+                "The wallet does not accept the key in RENSA_API_KEY. It is mistyped, revoked, or for another wallet service.";
+            case "idempotency-key-reused" ->
+                "This --idempotency-key belongs to a different request. Repeat that one unchanged, or choose a new key.";
+            default -> (detail + " " + wayOut(refusal.code())).strip();
+        };
+        ExitStatus status = refusal.status() == 400 ? ExitStatus.USAGE : ExitStatus.REFUSED;
+        return new CommandFailure(status, refusal.code().isEmpty() ? "no-wallet" : refusal.code(), message);
+    }
+
+    /** The wallet writes for programmers: in mon, and with the names of fields and the positions of operations. */
+    private String plain(String detail) {
+        String text = detail.replaceFirst("^operation 0[^:]*: ", "")
+                .replaceFirst("the account's balance of \\d+ mon has only", "the account has only")
+                .replaceFirst(": 0 mon are reserved for open transfers", "")
+                .replaceAll("`(recipient|holder|address|memo|label|reference|mnemonic)`", "the $1");
+        return MON.matcher(text)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(Display.number(Coins.ofMon(Long.parseLong(found.group(1)))
+                                        .value()) + " " + session.coinName()));
+    }
+
+    private String wayOut(String code) {
+        return switch (code) {
+            case "insufficient-funds" -> terminal.command("balance WALLET") + " shows what a wallet has.";
+            case "account-frozen" -> "The issuer can end that with " + terminal.command("unfreeze") + ".";
+            case "not-member" -> "The issuer can change that with " + terminal.command("admit") + ".";
+            case "not-transferable" -> "Holders spend it with " + terminal.command("redeem") + ".";
+            case "not-controllable" -> "Only an asset that was created with --controllable permits this.";
+            case "symbol-taken" -> terminal.command("asset list") + " shows the symbols that are in use.";
+            case "role-missing", "key-limited" -> "Put another key into RENSA_API_KEY.";
+            case "unknown-transfer" -> terminal.command("history --ids") + " shows the ids.";
+            default -> "";
+        };
+    }
+
+    private CommandFailure unavailable(WalletUnavailableException failure) {
+        String next =
+                session.isLocal() ? "`./rensa up` starts what is down." : "Check the address, or try again later.";
+        String reason = String.valueOf(failure.getMessage()).replaceFirst("^[A-Z]+ \\S+ failed: ", "");
+        String message = reason.startsWith("nobody answers")
+                ? "The wallet at " + session.url() + " does not answer. " + next
+                : "The wallet cannot do this now: " + reason + ". "
+                        + (failure.code().isEmpty() ? next : "Try again later.");
+        return new CommandFailure(
+                ExitStatus.UNAVAILABLE, failure.code().isEmpty() ? "no-answer" : failure.code(), message);
+    }
+
+    private static CommandFailure unknown(UnknownOutcomeException unknown) {
+        String what = "The wallet's answer was lost. ";
+        return unknown.idempotencyKey()
+                .map(key -> open("unknown-outcome", what, key))
+                .orElseGet(() -> new CommandFailure(
+                        ExitStatus.OPEN,
+                        "unknown-outcome",
+                        what + "Check whether it was carried out before you repeat it."));
+    }
+
+    private CommandFailure notFinal(Payment payment) {
+        String what = "Payment " + payment.id() + " is " + payment.state().code() + ", but not final yet"
+                + payment.reason().map(reason -> ": " + reason).orElse("") + ". ";
+        return payment.idempotencyKey()
+                .map(key -> open("not-final", what, key))
+                .orElseGet(() -> new CommandFailure(
+                        ExitStatus.OPEN,
+                        "not-final",
+                        what + terminal.command("payment wait " + payment.id()) + " waits longer."))
+                .with("payment", payment.json());
+    }
+
+    private static CommandFailure failed(Payment payment) {
+        String message = "Payment " + payment.id() + " ended unpaid: "
+                + payment.reason().orElse(payment.state().code())
+                + ". A new attempt needs a new --idempotency-key, or none.";
+        return new CommandFailure(
+                        ExitStatus.REFUSED,
+                        payment.reasonCode().orElse(payment.state().code()),
+                        message)
+                .with("payment", payment.json());
+    }
+
+    private CommandFailure pending(PaymentApproval approval) {
+        String message =
+                "The wallet's policy asks for a second person, so do not send it again. It is carried out after "
+                        + terminal.command("approval approve " + approval.id()) + " with that person's key.";
+        return new CommandFailure(ExitStatus.APPROVAL, "approval-pending", message).with("approval", approval.json());
+    }
+
+    private static CommandFailure incomplete(PayoutSummary payout) {
+        String what = "Of " + Display.count(payout.lines(), "line") + ", " + payout.finalLines() + " are paid, "
+                + payout.unpaidLines() + " ended unpaid and " + payout.openLines() + " are open. ";
+        CommandFailure failure = payout.openLines() > 0
+                ? open("not-final", what, payout.idempotencyKey())
+                : new CommandFailure(
+                        payout.finalLines() == 0 ? ExitStatus.REFUSED : ExitStatus.PARTIAL,
+                        "payout-incomplete",
+                        what + "Pay only the unpaid ones again, with a new --idempotency-key or none.");
+        return failure.with("payout", payout.json());
+    }
+
+    private static CommandFailure open(String code, String what, String key) {
+        return new CommandFailure(ExitStatus.OPEN, code, what + Sending.howToRepeat(key)).with("idempotencyKey", key);
+    }
+
+    private CommandFailure internal(Throwable thrown) {
+        terminal.trace(thrown);
+        // The library checks arguments in this way, before it sends them.
+        return thrown instanceof IllegalArgumentException
+                ? CommandFailure.usage(Display.sentence(String.valueOf(thrown.getMessage())))
+                : new CommandFailure(
+                        ExitStatus.INTERNAL,
+                        "internal",
+                        "The command failed unexpectedly (" + thrown + "). Check its effect before you repeat it;"
+                                + " RENSA_DEBUG=1 shows details for a report.");
+    }
+}

@@ -1,0 +1,151 @@
+package dev.rensa.cli.session;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.RensaWallet;
+import dev.rensa.client.WalletDirectory;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.view.SavedContact;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the wallets and contacts that names stand for, and the names of addresses. */
+public final class NameBook {
+
+    private static final Pattern ADDRESS = Pattern.compile("(?i)[a-z0-9]{1,30}1[a-z0-9]{50,70}");
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}");
+    private static final int MAX_LISTED = 10;
+
+    /** The wallet has no search by address. Later wallets appear by their addresses. */
+    private static final int MAX_NAMED_WALLETS = 1_000;
+
+    private static final int SHORT_ADDRESS = 16;
+
+    private final WalletSession session;
+    private final Map<String, String> addresses = new HashMap<>();
+    private final Map<String, String> names = new HashMap<>();
+    private @Nullable List<SavedContact> contacts;
+    private boolean hasReadWallets;
+
+    NameBook(WalletSession session) {
+        this.session = session;
+    }
+
+    /** The reference of a wallet, or else its label. */
+    public static String of(RensaWallet wallet) {
+        return wallet.reference().orElse(wallet.label());
+    }
+
+    /** The one wallet with this reference, label or id. */
+    public RensaWallet wallet(String name) {
+        List<RensaWallet> found = wallets(name);
+        if (found.size() > 1) {
+            throw ambiguous(name, found, Optional.empty());
+        }
+        if (found.isEmpty() && (ADDRESS.matcher(name).matches() || contact(name).isPresent())) {
+            throw new CommandFailure(
+                    ExitStatus.USAGE,
+                    "unknown-name",
+                    "'" + name + "' is an address or a contact, but this needs the name of one of your wallets. "
+                            + session.terminal().command("wallet list") + " shows them.");
+        }
+        RensaWallet wallet = found.stream().findFirst().orElseThrow(() -> unknown("wallet", name));
+        wallet.addresses().forEach(address -> names.put(address, of(wallet)));
+        return wallet;
+    }
+
+    /** The address of a wallet or a contact. An address stands for itself, whatever somebody has named so. */
+    public String address(String name) {
+        return ADDRESS.matcher(name).matches() ? name : addresses.computeIfAbsent(name, this::lookUp);
+    }
+
+    /** All wallets that a name can mean. */
+    public List<RensaWallet> wallets(String name) {
+        if (name.isBlank()) {
+            throw CommandFailure.usage("A name is empty. Check the variables of your script.");
+        }
+        WalletDirectory directory = session.rensa().wallets();
+        if (ID.matcher(name).matches()) {
+            try {
+                return List.of(directory.get(name));
+            } catch (RefusalException e) {
+                // A reference may look like an id.
+                if (e.reason() != RefusalReason.UNKNOWN_WALLET) {
+                    throw e;
+                }
+            }
+        }
+        return Stream.concat(directory.find(name).stream(), directory.labelled(name).items().stream())
+                .distinct()
+                .toList();
+    }
+
+    public Optional<SavedContact> contact(String name) {
+        return contacts().stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** The name of an address, or else its beginning. */
+    public String nameOf(String address) {
+        if (!names.containsKey(address) && !hasReadWallets) {
+            hasReadWallets = true;
+            session.status().json().findText("faucetAddress").ifPresent(faucet -> names.putIfAbsent(faucet, "faucet"));
+            session.rensa().wallets().list().all().limit(MAX_NAMED_WALLETS).forEach(wallet -> {
+                names.putIfAbsent(wallet.address(), of(wallet));
+                wallet.addresses().forEach(each -> names.putIfAbsent(each, of(wallet)));
+            });
+            contacts().forEach(contact -> names.putIfAbsent(contact.address(), contact.name()));
+        }
+        return names.getOrDefault(address, address.substring(0, Math.min(SHORT_ADDRESS, address.length())) + "…");
+    }
+
+    private String lookUp(String name) {
+        List<RensaWallet> wallets = wallets(name);
+        Optional<SavedContact> contact = contact(name);
+        List<String> found = Stream.concat(
+                        wallets.stream().map(RensaWallet::address), contact.map(SavedContact::address).stream())
+                .distinct()
+                .toList();
+        if (found.size() > 1) {
+            throw ambiguous(name, wallets, contact);
+        }
+        String address = found.stream().findFirst().orElseThrow(() -> unknown("wallet or contact", name));
+        names.put(address, name);
+        return address;
+    }
+
+    private List<SavedContact> contacts() {
+        if (contacts == null) {
+            contacts = session.rensa().contacts().list();
+        }
+        return contacts;
+    }
+
+    private static CommandFailure ambiguous(String name, List<RensaWallet> wallets, Optional<SavedContact> contact) {
+        TextTable table = new TextTable();
+        wallets.stream().limit(MAX_LISTED).forEach(wallet -> table.row("wallet", wallet.id(), wallet.address()));
+        contact.ifPresent(found -> table.row("contact", found.name(), found.address()));
+        return new CommandFailure(
+                        ExitStatus.USAGE,
+                        "ambiguous-name",
+                        "'" + name + "' has several meanings. Give a wallet's id, or a recipient's address, instead:")
+                .listing(table.lines());
+    }
+
+    private CommandFailure unknown(String what, String name) {
+        String beginning = name.strip().substring(0, name.strip().offsetByCodePoints(0, 1));
+        List<String> similar = session.rensa().wallets().search(beginning).items().stream()
+                .map(NameBook::of)
+                .toList();
+        String hint = similar.isEmpty() || similar.size() > MAX_LISTED
+                ? session.terminal().command("wallet list") + " shows the names."
+                : "Did you mean " + String.join(" or ", similar) + "?";
+        return new CommandFailure(ExitStatus.USAGE, "unknown-name", "There is no " + what + " '" + name + "'. " + hint);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.rensa.cli.session;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.error.RefusalException;
+import dev.rensa.client.error.RensaException;
+import dev.rensa.client.http.HttpCall;
+import dev.rensa.client.http.WalletConnection;
+import dev.rensa.client.json.JsonObject;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The nodes of one command. Validators and the clock are matters of nodes, not of the wallet. */
+public final class NodeSession {
+
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    @Option(
+            names = "--node-url",
+            paramLabel = "URL",
+            split = ",",
+            description = "a node (default: RENSA_NODE_URL, or all of ./rensa up); its admin key is RENSA_ADMIN_KEY")
+    List<String> urls = new ArrayList<>();
+
+    @Mixin
+    Terminal terminal;
+
+    public NodeSession(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** A node with the status that it had at first. The library's connection works with any of the services. */
+    public record Reached(WalletConnection http, JsonObject status) {
+
+        public String name() {
+            return status.findText("name").orElse(http.url().toString());
+        }
+
+        public String key() {
+            return status.text("nodeKey");
+        }
+
+        public boolean isValidator() {
+            return status.findText("role").equals(Optional.of("validator"));
+        }
+
+        /** Sends a call, and names this node in a failure. */
+        public JsonObject ask(HttpCall call) {
+            try {
+                return http.json(call);
+            } catch (RefusalException e) {
+                String hint = e.code().startsWith("admin-key") ? " Put its admin key into RENSA_ADMIN_KEY." : "";
+                String detail = e.detail().replaceAll("\\??force=true", "--force");
+                throw new CommandFailure(ExitStatus.REFUSED, e.code(), name() + " refuses: " + detail + "." + hint);
+            } catch (RensaException e) {
+                throw new CommandFailure(
+                        call.toString().startsWith("GET") ? ExitStatus.UNAVAILABLE : ExitStatus.OPEN,
+                        "no-answer",
+                        name() + " does not answer. Look at its state before you repeat the command.");
+            }
+        }
+    }
+
+    public Terminal terminal() {
+        return terminal;
+    }
+
+    /** Whether they are the nodes of {@code ./rensa up}. */
+    public boolean isLocal() {
+        return urls.isEmpty() && terminal.variable("RENSA_NODE_URL").isEmpty();
+    }
+
+    /** The nodes that answer, at least one. They belong to a quorum network. */
+    public List<Reached> reach() {
+        List<Reached> nodes = new ArrayList<>();
+        for (String url : addresses()) {
+            WalletConnection http = connect(url);
+            try {
+                nodes.add(new Reached(
+                        http, http.send(HttpCall.get("status"), json -> json.with("nodeKey", json.text("nodeKey")))));
+            } catch (RensaException e) {
+                terminal.note("No node answers at " + url + ".");
+            }
+        }
+        if (nodes.isEmpty()) {
+            throw new CommandFailure(
+                    ExitStatus.UNAVAILABLE,
+                    "no-answer",
+                    isLocal() ? "`./rensa up` starts what is down." : "Check --node-url.");
+        }
+        if (!nodes.getFirst().status().has("role")) {
+            throw new CommandFailure(
+                    ExitStatus.REFUSED,
+                    "no-quorum",
+                    "This network mines, so it has neither validators nor a ledger clock. Start a new one with"
+                            + " `./rensa reset` and `./rensa up --quorum 4`.");
+        }
+        return nodes;
+    }
+
+    /** Those of the nodes that vote, at least one. */
+    public static List<Reached> validators(List<Reached> nodes) {
+        List<Reached> validators = nodes.stream().filter(Reached::isValidator).toList();
+        if (validators.isEmpty()) {
+            throw CommandFailure.usage("Only a validator can do this, and none was reached. Name one with --node-url.");
+        }
+        return validators;
+    }
+
+    /** Waits for the effect of a call. Takes a phrase such as {@code the new rules}. */
+    public void await(String what, BooleanSupplier hasHappened) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        try (var _ = terminal.progress("Waiting for " + what)) {
+            while (!hasHappened.getAsBoolean()) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new CommandFailure(
+                            ExitStatus.OPEN,
+                            "not-final",
+                            "The call was accepted, but the network still waits for " + what + ". "
+                                    + terminal.command("validators") + " shows why.");
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    private List<String> addresses() {
+        if (!isLocal()) {
+            return urls.isEmpty()
+                    ? List.of(terminal.variable("RENSA_NODE_URL").orElseThrow().split(","))
+                    : urls;
+        }
+        if (terminal.variable("RENSA_WALLET_URL").isPresent()) {
+            throw CommandFailure.usage(
+                    "RENSA_WALLET_URL may belong to another network than this machine's. Name its node with --node-url.");
+        }
+        return ThisMachine.network(terminal)
+                .orElseThrow(() -> ThisMachine.missing(terminal, "--node-url or RENSA_NODE_URL"))
+                .nodes()
+                .stream()
+                .map(URI::toString)
+                .toList();
+    }
+
+    private WalletConnection connect(String url) {
+        Map<String, String> key = terminal.variable("RENSA_ADMIN_KEY")
+                .map(secret -> Map.of("X-Rensa-Admin-Key", secret.strip()))
+                .orElse(Map.of());
+        try {
+            return new WalletConnection(URI.create(url), () -> key, ANSWER_TIME, Duration.ZERO, null);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(
+                    "A node's URL must look like http://127.0.0.1:8081, without a password or parameters.");
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.rensa.cli.session;
+
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.Display;
+import dev.rensa.cli.terminal.ProgressLine;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.PaymentOrder;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.view.Payment;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of every command that sends something, and the wait for its end. */
+public final class Sending {
+
+    @Option(
+            names = "--idempotency-key",
+            paramLabel = "KEY",
+            description = "with the same key, a repeated command is carried out only once (default: a random one)")
+    @Nullable
+    String key;
+
+    @Option(names = "--no-wait", description = "end when the wallet has accepted it, before it is final")
+    boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "how long to wait for finality (default: 180)")
+    int timeoutSeconds = 180;
+
+    @Mixin
+    WalletSession session;
+
+    public Sending(WalletSession session) {
+        this.session = session;
+    }
+
+    public WalletSession session() {
+        return session;
+    }
+
+    public boolean waits() {
+        return !noWait;
+    }
+
+    public Duration timeout() {
+        return Duration.ofSeconds(timeoutSeconds);
+    }
+
+    /** The key of this command. */
+    public String key() {
+        if (key == null) {
+            key = UUID.randomUUID().toString();
+        }
+        if (!key.matches("[!-~]+")) {
+            throw CommandFailure.usage("--idempotency-key takes ASCII characters without spaces, such as order-4711.");
+        }
+        return key;
+    }
+
+    /** Uses this key unless the user has given one. */
+    public void defaultKey(String fallback) {
+        key = key == null ? fallback : key;
+    }
+
+    /** Sends an order and shows its outcome. Takes a phrase such as {@code cafe pays 1.5 RNS to hanako}. */
+    public void perform(PaymentOrder order, String what) {
+        Payment payment = send(order);
+        session.terminal().result(payment.json());
+        tell(payment, what);
+    }
+
+    /** Returns the final payment, or with {@code --no-wait} the accepted one. */
+    public Payment send(PaymentOrder order) {
+        PaymentOrder keyed = order.idempotencyKey(key());
+        Payment payment = guarded(_ -> noWait ? keyed.send() : keyed.sendAndWait(timeout()));
+        if (payment.state().isUnpaid()) {
+            throw new PaymentFailedException(payment);
+        }
+        return payment;
+    }
+
+    public void tell(Payment payment, String what) {
+        Terminal terminal = session.terminal();
+        if (payment.isFinal()) {
+            terminal.say("Final: " + what + ".");
+            terminal.say(
+                    "  payment " + payment.id() + ", block " + payment.height().orElse(0)
+                            + (payment.fee().equals(Coins.ZERO)
+                                    ? ""
+                                    : ", fee " + Display.amount(session.quantity(payment.fee()))));
+        } else {
+            terminal.say("Accepted, not final yet: " + what + ".");
+            terminal.say("  " + terminal.command("payment wait " + payment.id()) + " waits for it.");
+        }
+    }
+
+    /** Runs a call that may pay. If it is interrupted, for example by Ctrl+C, the user learns how to repeat it. */
+    public <T> T guarded(Function<ProgressLine, T> call) {
+        // The output needs the coin's symbol, and nothing may fail between a payment and its report.
+        session.status();
+        String advice = "Interrupted. " + howToRepeat(key());
+        ProgressLine progress = session.terminal().progress("Waiting for finality");
+        Thread farewell = new Thread(() -> {
+            progress.close();
+            session.terminal().note(advice);
+        });
+        Runtime.getRuntime().addShutdownHook(farewell);
+        try (progress) {
+            return call.apply(progress);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(farewell);
+        }
+    }
+
+    static String howToRepeat(String key) {
+        String word = key.matches("[\\w.:/-]+") ? key : "'" + key.replace("'", "'\\''") + "'";
+        return "It may still be carried out: repeat the command with --idempotency-key " + word
+                + ", and it happens only once.";
+    }
+}

@@ -1,0 +1,35 @@
+package dev.rensa.cli.session;
+
+import dev.rensa.cli.local.NetworkSettings;
+import dev.rensa.cli.terminal.CommandFailure;
+import dev.rensa.cli.terminal.ExitStatus;
+import dev.rensa.cli.terminal.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The network that {@code ./rensa up} has started, as the script hands it over. */
+public final class ThisMachine {
+
+    private ThisMachine() {}
+
+    /** Its addresses; empty outside the checkout. */
+    public static Optional<NetworkSettings> network(Terminal terminal) {
+        return terminal.script()
+                .flatMap(_ -> terminal.variable("RENSA_HOME"))
+                .map(home -> Path.of(home, "network.properties"))
+                .filter(Files::isReadable)
+                .map(NetworkSettings::read);
+    }
+
+    /** Takes the option that names another network. */
+    static CommandFailure missing(Terminal terminal, String option) {
+        return terminal.script().isPresent()
+                ? new CommandFailure(
+                        ExitStatus.UNAVAILABLE,
+                        "no-network",
+                        "No network was started yet. Start one with `./rensa up --quorum 4`, or name another with "
+                                + option + ".")
+                : CommandFailure.usage("The address of the service is missing. Give it with " + option + ".");
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rensa.cli.terminal;
+
+import dev.rensa.client.json.JsonObject;
+import java.util.List;
+
+/** Ends a command. The message says what was wrong and what to do, in whole sentences. */
+public final class CommandFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final ExitStatus status;
+    private final String code;
+    private transient List<String> details = List.of();
+    private transient JsonObject facts = JsonObject.EMPTY;
+
+    /** Takes a problem code for programs, such as {@code unknown-name}. */
+    public CommandFailure(ExitStatus status, String code, String message) {
+        super(message);
+        this.status = status;
+        this.code = code;
+    }
+
+    public static CommandFailure usage(String message) {
+        return new CommandFailure(ExitStatus.USAGE, "usage", message);
+    }
+
+    /** Adds lines below the message, such as candidates. */
+    public CommandFailure listing(List<String> lines) {
+        details = List.copyOf(lines);
+        return this;
+    }
+
+    /** Adds a field to the JSON. */
+    public CommandFailure with(String field, Object value) {
+        facts = facts.with(field, value);
+        return this;
+    }
+
+    public ExitStatus status() {
+        return status;
+    }
+
+    List<String> details() {
+        return details;
+    }
+
+    JsonObject json() {
+        return facts.with("code", code)
+                .with("message", getMessage())
+                .with("details", details.isEmpty() ? null : details);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.rensa.cli.terminal;
+
+import dev.rensa.client.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The streams and the environment of one run, and the options that every command has. */
+public final class Terminal {
+
+    private final InputStream in;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final Map<String, String> environment;
+    private final boolean watched;
+
+    @Option(names = "--json", description = "write the result as one line of JSON")
+    boolean json;
+
+    @Option(names = "--yes", hidden = true)
+    boolean yes;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "show this text")
+    boolean help;
+
+    /** Progress is shown only if a person has {@code watched} the streams. */
+    public Terminal(
+            InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, boolean watched) {
+        this.in = in;
+        this.out = out;
+        this.err = err;
+        this.environment = Map.copyOf(environment);
+        this.watched = watched;
+    }
+
+    public InputStream in() {
+        return in;
+    }
+
+    /** Standard output, without any escaping. */
+    public PrintStream out() {
+        return out;
+    }
+
+    /** An environment variable, unless it is empty. */
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
+    }
+
+    /** The path of {@code ./rensa}, if that has started this run. */
+    public Optional<Path> script() {
+        return variable("RENSA_SCRIPT").map(Path::of);
+    }
+
+    /** What the user types to run this program. */
+    public String program() {
+        return script().isPresent() ? "./rensa" : "rensa";
+    }
+
+    /** A command for a hint, such as {@code `./rensa wallet list`}. */
+    public String command(String arguments) {
+        return "`" + program() + " " + arguments + "`";
+    }
+
+    public boolean wantsJson() {
+        return json;
+    }
+
+    /** For errors that end a run before its options are read. */
+    public void expectJson() {
+        json = true;
+    }
+
+    /** A line of the result for people. */
+    public void say(String line) {
+        if (!json) {
+            out.println(Display.harmless(line));
+        }
+    }
+
+    public void say(TextTable table) {
+        table.lines().forEach(this::say);
+    }
+
+    /** The result for programs. */
+    public void result(JsonObject result) {
+        if (json) {
+            out.println(Display.harmless(result.toJson()));
+        }
+    }
+
+    /** A line that is no part of the result. */
+    public void note(String line) {
+        err.println(Display.harmless(line));
+    }
+
+    /** Ends the command unless the answer is yes. The end of the input counts as no. */
+    public void confirm(String question) {
+        if (yes) {
+            return;
+        }
+        err.print(Display.harmless(question) + " [y/N] ");
+        err.flush();
+        String answer = readLine();
+        if (answer == null || !watched) {
+            err.println();
+        }
+        if (answer == null || !Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+            throw new CommandFailure(ExitStatus.REFUSED, "not-confirmed", "Nothing was done. Answer y, or add --yes.");
+        }
+    }
+
+    /** Shows what is going on until it is closed. */
+    public ProgressLine progress(String text) {
+        return new ProgressLine(watched ? err : null, text);
+    }
+
+    public void report(CommandFailure failure) {
+        note(String.valueOf(failure.getMessage()));
+        failure.details().forEach(this::note);
+        result(JsonObject.EMPTY.with("error", failure.json()));
+    }
+
+    /** Shows where a fault of this program happened, if RENSA_DEBUG is set. */
+    public void trace(Throwable fault) {
+        variable("RENSA_DEBUG").ifPresent(_ -> fault.printStackTrace(err));
+    }
+
+    private @Nullable String readLine() {
+        try {
+            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+        } catch (IOException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.rensa.cli.terminal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Reads and writes the files that a command names, and explains failures. */
+public final class UserFiles {
+
+    private UserFiles() {}
+
+    /** The content of a file, or of standard input for {@code -}. */
+    public static byte[] read(Path file, int maxBytes, Terminal terminal) {
+        try (InputStream in = file.toString().equals("-") ? terminal.in() : Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw CommandFailure.usage(
+                        file + " is too large: the limit is " + Display.count(maxBytes, "byte") + ".");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw failure(file, "read", e);
+        }
+    }
+
+    /** Finds the usual mistakes before a command does something that cannot be undone. */
+    public static void requireWritable(Path file) {
+        Path folder = file.toAbsolutePath().getParent();
+        if (Files.isDirectory(file)
+                || folder == null
+                || !Files.isDirectory(folder)
+                || !Files.isWritable(Files.exists(file) ? file : folder)) {
+            throw CommandFailure.usage(file + " cannot be written. Name a file in a folder that you may write to.");
+        }
+    }
+
+    public static void write(Path file, byte[] content) {
+        try {
+            Files.write(file, content);
+        } catch (IOException e) {
+            throw failure(file, "written", e);
+        }
+    }
+
+    /** Creates an empty file that only its owner can read. It never replaces one. */
+    public static void createSecret(Path file) {
+        try {
+            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            } else {
+                Files.createFile(file);
+            }
+        } catch (IOException e) {
+            throw failure(file, "created", e);
+        }
+    }
+
+    public static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw failure(file, "deleted", e);
+        }
+    }
+
+    private static CommandFailure failure(Path file, String verb, IOException cause) {
+        String reason = switch (cause) {
+            case NoSuchFileException _ -> "there is no such file or folder";
+            case AccessDeniedException _ -> "you have no permission";
+            case FileAlreadyExistsException _ -> "it exists already";
+            case FileSystemException other -> String.valueOf(other.getReason());
+            default -> String.valueOf(cause.getMessage());
+        };
+        return new CommandFailure(ExitStatus.USAGE, "file", file + " cannot be " + verb + ": " + reason + ".");
+    }
+}

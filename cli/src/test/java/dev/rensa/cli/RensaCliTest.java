@@ -1,0 +1,264 @@
+package dev.rensa.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.Terminal;
+import dev.rensa.client.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** What the command line sends and says. The tutorial's test runs it against real services. */
+class RensaCliTest {
+
+    private static final String CAFE =
+            "{'id':'c','label':'cafe','reference':'cafe','address':'rns1pcafe','accounts':[]}";
+    private static final String HANAKO =
+            "{'id':'h','label':'花子','reference':'hanako','address':'rns1phanako','accounts':[]}";
+    private static final String PAYMENT =
+            "{'id':'p1','state':'%s','fee':0,'height':7,'idempotencyKey':'k1','reason':'it is late'}";
+    private static final String PAY = "pay 1.5 --from cafe --to hanako";
+    private static final String TRANSFERS = "POST /wallets/c/transfers";
+    private static final String PAYOUTS = "POST /wallets/c/payouts";
+
+    private ScriptedWallet wallet;
+
+    private record Run(int status, String out, String err) {}
+
+    @BeforeEach
+    void withACafeAndItsPoints() throws IOException {
+        String point = "{'id':'a','issuer':'rns1pcafe','issuerWalletId':'c','issuerAccount':2,'today':'2026-12-26',"
+                + "'definition':{'symbol':'POINT','decimals':0}}";
+        wallet = new ScriptedWallet()
+                .on("GET /status", "{'network':{'coinSymbol':'RNS'},'rules':2}")
+                .on("GET /contacts", "{'contacts':[]}")
+                .on("GET /wallets", "{'wallets':[]}")
+                .on("GET /wallets?reference=cafe", "{'wallets':[" + CAFE + "]}")
+                .on("GET /wallets?label=cafe", "{'wallets':[" + CAFE + "]}")
+                .on("GET /wallets?reference=hanako", "{'wallets':[" + HANAKO + "]}")
+                .on("GET /wallets?q=h", "{'wallets':[" + HANAKO + "]}")
+                .on("GET /wallets/c", CAFE)
+                .on("GET /assets", "{'assets':[" + point + "]}")
+                .on("GET /assets/POINT", point)
+                .on("GET /assets/PONT", 404, "{'code':'unknown-asset'}")
+                .on(TRANSFERS, PAYMENT.formatted("final"));
+    }
+
+    @AfterEach
+    void stop() {
+        wallet.close();
+    }
+
+    @Test
+    void shouldPayWithTheKeyOfTheEnvironment() {
+        Run run = run("--json " + PAY + " --memo @hanako --idempotency-key order-1");
+
+        assertThat(JsonObject.parse(run.out()).text("id")).isEqualTo("p1");
+        assertThat(wallet.sent).singleElement().satisfies(sent -> {
+            assertThat(List.of(sent.idempotencyKey(), sent.apiKey())).containsExactly("order-1", "secret");
+            assertThat(sent.body().toJson())
+                    .contains("\"recipient\":\"rns1phanako\",\"amount\":150000000,\"memo\":\"@hanako\"");
+        });
+    }
+
+    @Test
+    void shouldIssueFromTheIssuersAccount() {
+        wallet.on("POST /wallets/c/operations", PAYMENT.formatted("final"));
+
+        assertThat(run("issue 1200 point --to hanako").out()).startsWith("Final: cafe issues 1,200 POINT to hanako.");
+        assertThat(wallet.sent.getFirst().body().number("account")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        pay 1,000 --from cafe --to hanako        | 2 | '1,000' can be read in two ways
+        pay 0 --from cafe --to hanako            | 2 | '0' is not an amount
+        pay 0.000000001 --from cafe --to hanako  | 2 | at most 8 decimals
+        pay 1 --from cafe --to hanko             | 2 | no wallet or contact 'hanko'. Did you mean hanako?
+        pay 1 --from cafe                        | 2 | --to=NAME'. See `rensa pay --help`.
+        balance cafe --api-key=hunter2           | 2 | no option '--api-key'; keys come from RENSA_API_KEY
+        issue 1.5 POINT --to hanako              | 2 | POINT has no decimals
+        issue 5 PONT --to hanako                 | 2 | no asset 'PONT'. The network has POINT.
+        statement POINT --month 2026-13          | 2 | not a month such as 2026-11
+        statement --month this --proof proof.txt | 1 | Only past days can be proven
+        wallet create taro --coins 10            | 1 | no faucet, so nothing was done
+        asset hand-over POINT --to hanako        | 1 | Nothing was done
+        clock +1day                              | 2 | Name its node with --node-url
+        fly                                      | 2 | There is no command 'fly'
+        """)
+    void shouldSayWhatIsWrongAndSendNothing(String line, int status, String sentence) {
+        Run run = run(line);
+
+        assertThat(run.err()).contains(sentence).doesNotContain("Exception", "hunter2");
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @Test
+    void shouldListTheMeaningsOfAnAmbiguousName() {
+        wallet.on("GET /contacts", "{'contacts':[{'name':'hanako','address':'rns1pother'}]}");
+
+        assertThat(run(PAY).err()).contains("several meanings", "rns1phanako", "rns1pother");
+        assertThat(wallet.sent).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        401 | {'code':'credentials-refused'}                              | 1 | does not accept the key in RENSA_API_KEY
+        422 | {'code':'day-limit','detail':'it exceeds 150000000 mon'}    | 1 | It exceeds 1.5 RNS.
+        202 | {'id':'p1','state':'expired'}                               | 1 | ended unpaid
+        503 | {'code':'no-node','detail':'no node answers'}               | 3 | cannot do this now: no node answers
+        202 | {'id':'p1','state':'submitted','idempotencyKey':'k1'}       | 4 | --idempotency-key k1
+        202 | {'id':'a1','state':'awaiting-approval','requestedBy':'me'}  | 5 | rensa approval approve a1
+        """)
+    void shouldTellOutcomesApartByTheExitStatus(int http, String answer, int status, String sentence) {
+        wallet.on(TRANSFERS, http, answer);
+
+        Run run = run(PAY + " --timeout 0");
+
+        assertThat(run.err()).contains(sentence);
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(run.out()).isEmpty();
+    }
+
+    @Test
+    void shouldNameItsOwnKeyWhenTheOutcomeIsUnknown() {
+        wallet.on(TRANSFERS, 500, "{'code':'storage-failure'}");
+
+        Run run = run(PAY + " --json");
+
+        String key = wallet.sent.getFirst().idempotencyKey();
+        assertThat(run.err()).contains("repeat the command with --idempotency-key " + key);
+        assertThat(JsonObject.parse(run.out()).object("error").text("idempotencyKey"))
+                .isEqualTo(key);
+        assertThat(run.status()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldWriteRecoveryWordsOnlyToAPrivateFile(@TempDir Path folder) throws IOException {
+        wallet.on("POST /wallets", "{'id':'t','label':'taro','address':'rns1ptaro','mnemonic':'abandon ability'}");
+        Path file = folder.resolve("words");
+
+        Run run = run("wallet create taro --json --save-words " + file);
+
+        assertThat(run.out() + run.err()).contains("rns1ptaro").doesNotContain("abandon");
+        assertThat(file).hasContent("abandon ability");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(run("wallet create jiro --save-words " + file).err()).contains("exists already");
+        assertThat(wallet.sent).hasSize(1);
+    }
+
+    @Test
+    void shouldAskForTheFirstCoinsOfAWalletWithOneKey() {
+        wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'faucetAddress':'f'}")
+                .on("POST /faucet", PAYMENT.formatted("final"));
+
+        run("wallet create cafe --coins 10");
+        run("wallet create cafe --coins 10");
+
+        assertThat(wallet.sent).hasSize(2).containsOnly(wallet.sent.getFirst());
+    }
+
+    @Test
+    void shouldPayThePreviewedLinesOnlyAfterAYes() {
+        wallet.on(
+                        "POST /wallets/c/previews/payouts",
+                        "{'lines':[{'line':2,'recipient':'hanako','quantity':'2.5'},{'line':4,'recipient':'cafe','quantity':'1'}]}")
+                .on(PAYOUTS, "{'id':'o1','walletId':'c','lines':2,'states':{'final':1,'failed':1}}")
+                .on(
+                        "GET /wallets/c/payouts/o1",
+                        "{'transfers':[" + PAYMENT.formatted("final") + "," + PAYMENT.formatted("failed") + "]}");
+
+        assertThat(run("payout pom.xml --from cafe", "n\n").err()).contains("cafe pays 3.5 RNS in 2 lines. Go on?");
+        assertThat(wallet.sent).noneMatch(sent -> sent.target().equals(PAYOUTS));
+
+        Run run = run("payout pom.xml --from cafe", "y\n");
+        assertThat(wallet.sent.getLast().body().toJson())
+                .contains("\"recipient\":\"rns1phanako\",\"amount\":250000000");
+        assertThat(run.err()).endsWith("  line 4  cafe  it is late\n");
+        assertThat(run.status()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldAlignWideNamesAndDisarmControlCharacters() {
+        wallet.on(
+                "GET /contacts",
+                "{'contacts':[{'name':'山田','address':'a','note':'\\u001b[2J\\u009b'},{'name':'Zoe\\u0308','address':'b','note':'x\\ny'}]}");
+
+        assertThat(run("contact").out().lines())
+                .containsExactly(
+                        "  NAME  ADDRESS  NOTE",
+                        "  山田  a        \\u001b[2J\\u009b",
+                        "  Zoe\u0308   b        x\\u000ay");
+        String json = run("contact list --json").out();
+        assertThat(json).doesNotContain("\u009b");
+        assertThat(JsonObject.parse(json).list("contacts", each -> each.text("note")))
+                .containsExactly("\u001b[2J\u009b", "x\ny");
+    }
+
+    @Test
+    void shouldShowExamplesThatItAcceptsAndBeKnownToScriptAndManual() throws IOException {
+        Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of(), false);
+        CommandLine root = new CommandCatalog(new WalletSession(terminal)).load("");
+        Set<String> names = root.getSubcommands().keySet();
+
+        root.getSubcommands().values().stream()
+                .flatMap(command -> command.getSubcommands().isEmpty()
+                        ? Stream.of(command)
+                        : command.getSubcommands().values().stream())
+                .flatMap(command ->
+                        Stream.of(command.getCommandSpec().usageMessage().footer()))
+                .map(example -> example.replaceAll("\"[^\"]*\"", "text")
+                        .replaceFirst(" > .*", "")
+                        .replaceFirst("  rensa ", ""))
+                .forEach(example -> root.parseArgs(example.split(" ")));
+        assertThat(run("completion").out()).contains("--idempotency-key", "complete -F");
+        Path checkout = Path.of(System.getProperty("rensa.root"));
+        for (String file : List.of("rensa", "docs/cli.md", "scripts/cli.sh")) {
+            assertThat(Files.readString(checkout.resolve(file)).split("[^a-z]+"))
+                    .as(file)
+                    .containsAll(names);
+        }
+    }
+
+    @Test
+    void shouldRunAllCommandsOfTheTraining() throws IOException {
+        assertThat(StartTraining.train()).isTrue();
+    }
+
+    private Run run(String line) {
+        return run(line, "");
+    }
+
+    private Run run(String line, String input) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                Map.of("RENSA_WALLET_URL", wallet.url(), "RENSA_API_KEY", "secret"),
+                false);
+        int status = new RensaCli(terminal).run(List.of(line.split(" ")));
+        return new Run(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.rensa.network.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code QuorumDemoIT} and {@code ClusterTutorialIT} run the English tutorial. */
+class TutorialTest {
+
+    @Test
+    void shouldHaveTheSameCommandsAndOutputInJapanese() throws IOException {
+        Tutorial english = Tutorial.read("tutorial.md");
+        Tutorial japanese = Tutorial.read("tutorial.ja.md");
+
+        assertThat(japanese.blocks()).isNotEmpty().isEqualTo(english.blocks());
+        assertThat(indented(japanese)).isEqualTo(indented(english)).contains("    ./rensa up --quorum 4");
+    }
+
+    @Test
+    void shouldHaveAllCommandsInSectionsThatATestRuns() throws IOException {
+        Tutorial tutorial = Tutorial.read("tutorial.md");
+
+        assertThat(tutorial.sections("On this machine", "From Java", "On Kubernetes")
+                        .blocks())
+                .isEqualTo(tutorial.blocks());
+    }
+
+    private static List<String> indented(Tutorial tutorial) {
+        return tutorial.text().lines().filter(line -> line.startsWith("    ./")).toList();
+    }
+}

@@ -1,0 +1,39 @@
+# Hands commands to the command line, the Java program of the module cli.
+
+CLI_COMMANDS='wallet pay payout redeem faucet balance history statement payment receipt asset issue freeze unfreeze admit reclaim contact key approval validators clock completion'
+# The other commands of ./rensa, for completion.
+CLI_OTHER_COMMANDS='up demo logs kill start down reset genesis validator-key backup restore node images native kind publish install test fuzz bench chart release jdk help'
+
+# Whether these arguments of ./rensa are for the command line.
+cli_owns() {
+    [ "${1:-}" != --yes ] || shift
+    [ "${1:-}" != help ] || shift
+    case ${1:-} in
+        '' | *' '*) return 1 ;;
+        --json | --wallet-url* | --node-url*) return 0 ;;
+        status) [ -n "${RENSA_WALLET_URL:-}" ] || [ $# -gt 1 ] ;;
+        *) case " $CLI_COMMANDS " in *" $1 "*) ;; *) return 1 ;; esac ;;
+    esac
+}
+
+# Replaces this shell. It builds a missing program, and leaves the search for newer sources to ./rensa up.
+cli_run() {
+    home_check_readable
+    jdk_use >&2
+    if [ ! -e "$(build_artifact cli)" ]; then
+        say "Building the command line …" >&2
+        build_product --projects cli --also-make >&2 || fail "The build failed."
+    fi
+    export RENSA_HOME=$home RENSA_SCRIPT=$root/rensa RENSA_SCRIPT_COMMANDS=$CLI_OTHER_COMMANDS
+    exec sh "$root/cli/target/rensa-cli/rensa" "$@"
+}
+
+# The same in a shell of its own.
+cli_run_here() {
+    (cli_run "$@")
+}
+
+# Records the launcher's class archive while the services start, so that the first command is fast too.
+cli_prepare() {
+    sh "$root/cli/target/rensa-cli/rensa" --prepare || true
+}
