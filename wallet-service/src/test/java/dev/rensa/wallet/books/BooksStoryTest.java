@@ -3,6 +3,7 @@ package dev.rensa.wallet.books;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
@@ -10,22 +11,31 @@ import dev.rensa.protocol.crypto.PrivateKey;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.genesis.Genesis;
+import dev.rensa.protocol.mnemonic.Mnemonic;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.TransferBody;
 import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.OutsideIssuer;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.received.ReceivedStore;
+import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.books.JdbcBookStore;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -175,6 +185,38 @@ class BooksStoryTest {
         assertThat(kinds(shop)).containsExactly("payment");
         assertThat(kinds(unused)).isEmpty();
         assertRefused(faucet, WalletProblem.HISTORY_MISSING);
+    }
+
+    @Test
+    void shouldStateThePointsOfImportedWordsUntilTheyExpire() {
+        OutsideIssuer issuer = new OutsideIssuer(chain);
+        Wallet wallet;
+        try (Mnemonic words = Mnemonic.generate(new SecureRandom(), 12)) {
+            wallet = bench.wallets().importMnemonic("hanako", words);
+        }
+        PublicKey holder = bench.wallets().possibleAccounts(wallet.id()).get(2).key();
+        Day lastDay = issuer.day(1);
+        issuer.issue(holder, 100, lastDay);
+        issuer.issue(holder, 5, Day.NEVER);
+        issuer.carryOut(new AssetOperation.Reclaim(issuer.asset(), holder, OTHER, lastDay, 30, "lost card"));
+        long before = chain.height();
+        ReceivedStore searches = new JdbcReceivedStore(bench.database());
+        searches.requestAccountSearch(wallet.id());
+        catchUp();
+        BookSubject points = new BookSubject(wallet.id(), null, new Assets(bench.nodes()).definition(issuer.asset()));
+
+        assertThatThrownBy(() -> books.balanceAfter(points, before)).hasMessageContaining("looking for the accounts");
+
+        new AccountSearch(bench.wallets(), searches, bench.nodes()).round();
+        issuer.moveClockPast(lastDay);
+        chain.mine();
+        catchUp();
+
+        assertThat(books.balanceAfter(points, before).amount()).isEqualTo(75);
+        assertThat(books.statement(points, BookPeriod.ALWAYS, null, 10).rows())
+                .extracting(
+                        row -> row.posting().kind().code() + " " + row.posting().amount() + " " + row.balance())
+                .containsExactly("issue 100 100", "issue 5 105", "reclaim -30 75", "expiry -70 5");
     }
 
     private void open(Path home) {

@@ -19,7 +19,9 @@ import dev.rensa.wallet.key.ContactStore;
 import dev.rensa.wallet.key.MasterSecret;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.key.Wallet;
+import dev.rensa.wallet.key.WalletExistsException;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.policy.Approval;
 import dev.rensa.wallet.policy.ApprovalStore;
 import dev.rensa.wallet.policy.Policy;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -65,6 +68,23 @@ class JdbcStoresTest {
                 .add(
                         new Wallet(TILL, "till", 1, false, List.of(new Account(TILL, 0, KEY, 2, null))),
                         Optional.of("sealed"));
+    }
+
+    @Test
+    void shouldGiveAReferenceToOneWalletOfAllReplicas() {
+        List<CompletableFuture<Void>> attempts = new ArrayList<>();
+        for (WalletDatabase replica : List.of(here, there)) {
+            WalletId id = new WalletId("customer " + attempts.size());
+            Account account = new Account(id, 0, PublicKey.fromHex(("3" + attempts.size()).repeat(32)), 2, null);
+            Wallet wallet = new Wallet(id, "Hanako", "1234", 2, false, List.of(account));
+            attempts.add(CompletableFuture.runAsync(() -> new JdbcWalletStore(replica).addGenerated(wallet, "sealed")));
+        }
+
+        assertThatThrownBy(() -> attempts.forEach(CompletableFuture::join))
+                .hasCauseInstanceOf(WalletExistsException.class);
+        assertThat(new JdbcWalletStore(here).list(WalletQuery.all(0, 10)))
+                .extracting(Wallet::reference)
+                .containsExactly(null, "1234");
     }
 
     @Test
