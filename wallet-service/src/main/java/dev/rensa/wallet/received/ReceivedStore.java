@@ -1,7 +1,6 @@
 package dev.rensa.wallet.received;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
@@ -46,7 +45,4 @@ public interface ReceivedStore {
 
     /** Whether there is any account that could have received something. */
     boolean hasAccounts();
-
-    /** One of them, by its transaction or, for a reward, its block. */
-    Optional<ReceivedPayment> find(BlockHash network, WalletId wallet, Hash id);
 }

@@ -1,13 +1,11 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.crypto.BlockHash;
-import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
-import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedStore;
 import dev.rensa.wallet.received.SearchProgress;
 import jakarta.inject.Singleton;
@@ -21,8 +19,6 @@ import java.util.stream.Collectors;
 /** Reads received payments. {@link IncomeWriter} writes them. */
 @Singleton
 public final class JdbcReceivedStore implements ReceivedStore {
-
-    private static final String SELECT = "SELECT " + ReceivedRows.SELECTED + " FROM received_payment";
 
     private final Database database;
 
@@ -88,15 +84,5 @@ public final class JdbcReceivedStore implements ReceivedStore {
     @Override
     public boolean hasAccounts() {
         return database.number("SELECT 1 FROM account LIMIT 1") == 1;
-    }
-
-    @Override
-    public Optional<ReceivedPayment> find(BlockHash network, WalletId wallet, Hash id) {
-        return database.first(
-                SELECT + " WHERE network = ? AND id = ? AND wallet_id = ?",
-                ReceivedRows::read,
-                network.toHex(),
-                id.toHex(),
-                wallet.value());
     }
 }

@@ -29,6 +29,7 @@ import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.fixture.WalletBench;
 import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcReceivedStore;
 import dev.rensa.wallet.store.JdbcValidityStore;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
@@ -280,7 +281,10 @@ class AssetStoryTest {
 
         received.requestSearch(chain.network());
 
-        wallet.lookUntil(() -> received.find(chain.network(), watching, id).isPresent());
+        wallet.lookUntil(() -> new JdbcPaymentLists(wallet.database())
+                .findReceived(chain.network(), id)
+                .filter(found -> found.wallet().equals(watching))
+                .isPresent());
     }
 
     @Test
