@@ -18,14 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a wallet does when a real node refuses its transactions. */
+@ExtendWith(LibraryIT.ThisCheckout.class)
 @RensaTest
 class RefusedAssetsIT {
-
-    static {
-        System.setProperty("rensa.services", System.getProperty("rensa.root"));
-    }
 
     private final RensaNetwork network = RensaNetwork.shared();
 
