@@ -1,6 +1,6 @@
 package dev.rensa.node.api;
 
-import dev.rensa.node.api.asset.AssetViews;
+import dev.rensa.node.api.asset.AssetAnswers;
 import dev.rensa.node.chain.ChainView;
 import dev.rensa.node.chain.LedgerClock;
 import dev.rensa.protocol.api.asset.AssetDaysView;
@@ -69,8 +69,8 @@ public class AssetResource implements AssetApi {
         return LotProofView.of(lot, addressPrefix, found.height(), found.header(), found.proof());
     }
 
-    private <T> T read(Function<AssetViews, T> answer) {
-        return chain.atHead(state -> answer.apply(new AssetViews(state, addressPrefix, clock.timeMillis())))
+    private <T> T read(Function<AssetAnswers, T> answer) {
+        return chain.atHead(state -> answer.apply(new AssetAnswers(state, addressPrefix, clock.timeMillis())))
                 .orElseThrow(RequestChecks::stillImporting);
     }
 }

@@ -38,7 +38,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the answers about assets from one state and one ledger time. */
-public final class AssetViews {
+public final class AssetAnswers {
 
     /** The most shops of a statement. With their addresses they take about 1 MB. */
     private static final int MAX_SHOPS = 10_000;
@@ -55,7 +55,7 @@ public final class AssetViews {
      *
      * @param clockMillis the ledger clock. Lots expire by it, also while no block is made
      */
-    public AssetViews(HeadState state, String addressPrefix, long clockMillis) {
+    public AssetAnswers(HeadState state, String addressPrefix, long clockMillis) {
         this.state = state;
         this.addressPrefix = addressPrefix;
         this.height = state.head().height();
