@@ -42,6 +42,7 @@ class LyingValidatorsBrowserTest extends BrowserStories {
     void shouldLetEverybodyReadAnAssetAndAStatement() {
         Page page = browser.phone();
         page.navigate("/asset/POINT");
+        assertThat(page.locator("#asset .sum")).isVisible();
         assertThat(page.locator(".chart canvas")).isVisible();
         page.locator("#statement [name=from]").fill("2026-01-01");
         page.locator("#statement [name=to]").fill("2026-01-31");
