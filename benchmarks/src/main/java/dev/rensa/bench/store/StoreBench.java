@@ -53,7 +53,7 @@ public final class StoreBench {
     public void runBlocks(int blocks) {
         Path folder = ChainFiles.kept(work.resolve("blocks-" + blocks), f -> {
             report.progress("making a chain of %,d blocks".formatted(blocks));
-            try (StoredChain chain = open(f)) {
+            try (BenchLedger chain = open(f)) {
                 for (int i = 0; i < blocks; i++) {
                     chain.connect(chain.next(List.of()));
                 }
@@ -67,7 +67,7 @@ public final class StoreBench {
         Path folder = ChainFiles.kept(work.resolve("accounts-" + accounts), f -> {
             report.progress("making a ledger of %,d accounts".formatted(accounts));
             TransferMaker maker = new TransferMaker(genesis, senders, accounts);
-            try (StoredChain chain = open(f)) {
+            try (BenchLedger chain = open(f)) {
                 for (int made = 0; made < accounts; made += TRANSFERS_PER_BLOCK) {
                     chain.connect(chain.next(maker.unsigned(made, Math.min(TRANSFERS_PER_BLOCK, accounts - made))));
                 }
@@ -78,7 +78,7 @@ public final class StoreBench {
 
     private void measure(Path folder, String size, int accounts) {
         List<Double> millis = new ArrayList<>();
-        try (StoredChain chain = open(folder)) {
+        try (BenchLedger chain = open(folder)) {
             TransferMaker maker = new TransferMaker(genesis, senders, accounts);
             long number = senders.stream()
                     .mapToLong(
@@ -121,8 +121,8 @@ public final class StoreBench {
         }
     }
 
-    private StoredChain open(Path folder) {
-        return new StoredChain(
+    private BenchLedger open(Path folder) {
+        return new BenchLedger(
                 folder.resolve("node-0"), genesis, senders.getFirst().publicKey());
     }
 

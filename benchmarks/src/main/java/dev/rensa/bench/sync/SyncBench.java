@@ -2,9 +2,9 @@ package dev.rensa.bench.sync;
 
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.store.BenchLedger;
 import dev.rensa.bench.store.BenchNetworks;
 import dev.rensa.bench.store.ChainFiles;
-import dev.rensa.bench.store.StoredChain;
 import dev.rensa.bench.store.TransferMaker;
 import dev.rensa.protocol.genesis.Genesis;
 import java.nio.file.Path;
@@ -92,8 +92,8 @@ public final class SyncBench {
         report.progress("making a chain of %,d transfers".formatted(transfers));
         var senders = BenchNetworks.senders();
         TransferMaker maker = new TransferMaker(genesis, senders, accounts);
-        try (StoredChain chain =
-                new StoredChain(folder, genesis, senders.getFirst().publicKey())) {
+        try (BenchLedger chain =
+                new BenchLedger(folder, genesis, senders.getFirst().publicKey())) {
             for (int made = 0; made < transfers; made += TRANSFERS_PER_BLOCK) {
                 chain.connect(chain.next(maker.signed(made, Math.min(TRANSFERS_PER_BLOCK, transfers - made))));
             }

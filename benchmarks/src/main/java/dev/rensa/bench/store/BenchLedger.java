@@ -18,7 +18,7 @@ import java.util.List;
  * A node's ledger, opened in this process to be filled block by block as its writer would. Signatures are not looked at:
  * that is not the ledger's work. The easiest target makes a block cost two hashes.
  */
-public final class StoredChain implements AutoCloseable {
+public final class BenchLedger implements AutoCloseable {
 
     private static final int MAX_REORGANISATION = 10_000;
     private static final int NONCES = 1_000_000;
@@ -32,7 +32,7 @@ public final class StoredChain implements AutoCloseable {
      *
      * @param dataDirectory the node's {@code rensa.data-dir}
      */
-    public StoredChain(Path dataDirectory, Genesis genesis, PublicKey miner) {
+    public BenchLedger(Path dataDirectory, Genesis genesis, PublicKey miner) {
         // Not synced: the store is created again if a crash damages it.
         this.storage = RocksStorage.open(dataDirectory.resolve("chain"), false);
         this.chain = Chain.open(genesis, storage, MAX_REORGANISATION);
