@@ -42,6 +42,7 @@ class ScopeGuard {
             "GET /events",
             "GET /fees",
             "GET /genesis",
+            "GET /names",
             "GET /received",
             "GET /received/search",
             "GET /status",

@@ -86,6 +86,7 @@ public class StatusResource {
                 clock.millis(),
                 isLimited ? new Views.ReconciliationView(0, reconciliation.missingBlocks(), null) : reconciliation,
                 ledger.map(StatusView.LedgerView::rules).orElse(null),
-                ledger.map(StatusView.LedgerView::timeMillis).orElse(null));
+                ledger.map(StatusView.LedgerView::timeMillis).orElse(null),
+                isLimited ? true : null);
     }
 }

@@ -83,6 +83,7 @@ final class GoodRequests {
     private void wallets() throws IOException, InterruptedException {
         String wallet = good("POST /wallets", Map.of(), "{\"label\":\"fuzz\",\"reference\":\"customer-1\"}");
         good("GET /wallets", Map.of(), null);
+        good("GET /names", Map.of(), null);
         good("GET /wallets/{id}", Map.of("id", wallet), null);
         good("PATCH /wallets/{id}", Map.of("id", wallet), "{\"label\":\"till\"}");
         good("POST /wallets/{id}/accounts", Map.of("id", wallet), null);

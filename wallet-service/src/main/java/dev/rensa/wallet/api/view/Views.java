@@ -202,6 +202,7 @@ public final class Views {
      * @param reconciliation how far the wallet and the chain agree
      * @param rules the version of the network's rules; assets exist from 2 on
      * @param ledgerTimeMillis the ledger time at the last check of the nodes
+     * @param limited present if the caller's key is limited to some wallets
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @Schema(name = "StatusView")
@@ -218,7 +219,8 @@ public final class Views {
             long timeMillis,
             @Nullable ReconciliationView reconciliation,
             @Nullable Integer rules,
-            @Nullable Long ledgerTimeMillis) {}
+            @Nullable Long ledgerTimeMillis,
+            @Nullable Boolean limited) {}
 
     /**
      * How far the wallet and the chain agree.
