@@ -134,7 +134,7 @@ class FirstVisitIT {
 
     /** The two visitors of a language share its test wallet. */
     private static void seeCoins(Visitor visitor) {
-        assertThat(visitor.part("balance")).hasText("20.00000000 RNS");
+        assertThat(visitor.part("balance")).hasText("20 RNS");
         visitor.looksAt("1-coins");
     }
 

@@ -55,7 +55,7 @@ class WalletPageIT {
                 page.navigate("/#/wallets/" + guest.id());
                 Locator received = page.locator("[data-part=history] li");
                 assertThat(received).hasCount(1);
-                assertThat(received).containsText("+1.50000000 RNS");
+                assertThat(received).containsText("+1.5 RNS");
                 assertThat(received).containsText("two cups of sencha");
                 assertThat(received).containsText("final");
                 browser.requireQuiet();
@@ -90,7 +90,7 @@ class WalletPageIT {
     private static void earn(Page page, NodeClient node, String address) {
         page.locator(".crumbs a").last().click();
         node.mine(2, address);
-        assertThat(page.locator(".sum")).hasText("2.00000000 RNS");
+        assertThat(page.locator(".sum.big")).hasText("2 RNS");
         Locator rows = page.locator("[data-part=history] li");
         assertThat(rows).hasCount(2);
         assertThat(rows.last()).containsText("mining reward");

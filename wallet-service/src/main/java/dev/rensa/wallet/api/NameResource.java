@@ -61,7 +61,8 @@ public class NameResource {
             @QueryParam("names") @Schema(description = "One per line", minLength = 1) @Nullable String names) {
         WalletScope scope = caller.scope();
         Stream<Wallet> holders = lines("addresses", addresses)
-.map(each -> RequestReader.address(each, "addresses", nodes.requireNetwork().addressPrefix()))
+                .map(each -> RequestReader.address(
+                        each, "addresses", nodes.requireNetwork().addressPrefix()))
                 .flatMap(key -> wallets.holderOf(key).stream())
                 .filter(id -> scope.permits(id.value()))
                 .flatMap(id -> wallets.find(id).stream());
@@ -74,7 +75,9 @@ public class NameResource {
     }
 
     private static Stream<String> lines(String parameter, @Nullable String text) {
-        List<String> lines = text == null ? List.of() : text.lines().filter(line -> !line.isEmpty()).toList();
+        List<String> lines = text == null
+                ? List.of()
+                : text.lines().filter(line -> !line.isEmpty()).toList();
         if (lines.size() > MAX_ASKED) {
             throw ProblemException.malformed("`" + parameter + "` must have at most " + MAX_ASKED + " lines");
         }

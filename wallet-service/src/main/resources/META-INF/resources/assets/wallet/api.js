@@ -11,6 +11,9 @@ const LONGEST_MILLIS = 40_000;
 /** Files are made and read for as long as it takes a slow disk. */
 const FILE_MILLIS = 600_000;
 
+/** Some browsers begin to read what is saved only after a while. */
+const KEPT_MILLIS = 60_000;
+
 /** The status of an answer that has no words on purpose. */
 const NO_CONTENT = 204;
 
@@ -22,6 +25,8 @@ const EXACT_DIGITS = 15;
 export class Problem extends Error {
   constructor(status, document) {
     super(document.detail ?? document.title ?? `HTTP ${status}`);
+    // The position of an operation helps programs. A form has only one or two, and the sentence names the asset.
+    this.message = this.message.replace(/^operation \d+( \([\w-]+\))?: /, "");
     this.status = status;
     this.code = document.code ?? "";
   }
@@ -51,9 +56,15 @@ export function keepKey(key) {
   }
 }
 
-/** What says who asks. */
-export function credentials() {
-  return apiKey() ? { [header]: apiKey() } : {};
+/** The headers of every call. They say who asks, and that an unknown parameter is an error. */
+export function commonHeaders() {
+  return { Prefer: "handling=strict", ...(apiKey() ? { [header]: apiKey() } : {}) };
+}
+
+/** The query of a URL with the parameters that have a value. */
+export function query(parameters) {
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null && value !== "");
+  return given.length > 0 ? `?${new URLSearchParams(given)}` : "";
 }
 
 export function get(path) {
@@ -77,6 +88,21 @@ export function download(path, body) {
   return ask("POST", path, JSON.stringify(body), headers, FILE_MILLIS, (answer) => answer.blob());
 }
 
+/** Saves the answer of a call as a file, by default under the name that the wallet gives it. */
+export async function saveAnswer(path, name) {
+  const read = async (answer) => [await answer.blob(), /filename="([^"]+)"/.exec(answer.headers.get("Content-Disposition"))?.[1]];
+  const [file, given] = await ask("GET", path, undefined, { Accept: "*/*" }, FILE_MILLIS, read);
+  saveFile(file, name ?? given);
+}
+
+export function saveFile(file, name) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(file);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MILLIS);
+}
+
 /** Sends a form with a file in it; the browser says where its parts end. */
 export async function upload(path, form) {
   return ask("POST", path, form, {}, FILE_MILLIS, async (answer) => readExact(await answer.text()));
@@ -88,7 +114,7 @@ async function ask(method, path, body, headers, millis, read) {
     answer = await fetch(addressOf(path), {
       method,
       body,
-      headers: { Accept: "application/json", ...credentials(), ...headers },
+      headers: { Accept: "application/json", ...commonHeaders(), ...headers },
       cache: "no-store",
       credentials: "same-origin",
       signal: AbortSignal.timeout(millis),

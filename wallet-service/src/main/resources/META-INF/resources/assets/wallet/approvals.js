@@ -1,10 +1,11 @@
 // Payments that need a second person's approval.
-import { explain, get, post } from "./api.js";
+import { explain, get, post, query } from "./api.js";
+import { asRequested, fillOperations, sizesOf, summaryOf } from "./asset/operations.js";
 import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
 import { fillAddress } from "./facts.js";
-import { requested, sentence, show } from "./money.js";
-import { nameOf } from "./names.js";
-import { status, symbol } from "./network.js";
+import { requested, sentence, show, showAll } from "./money.js";
+import { getNamed, nameOf, titlesOf } from "./names.js";
+import { everything, status, symbol } from "./network.js";
 
 /** The question before each decision, and the message after it. */
 const DECISIONS = {
@@ -13,21 +14,21 @@ const DECISIONS = {
   withdraw: ["withdrawAsk", "withdrawn"],
 };
 
+export async function loadWaiting() {
+  return (await get(`/approvals${query({ state: "awaiting-approval", asset: everything() })}`)).approvals;
+}
+
 export async function approvalsView() {
   const parts = copy("view-approvals");
-  const labels = new Map();
+  const titleOf = titlesOf();
   const refresh = async () => {
-    const { approvals } = await get("/approvals");
-    for (const { walletId } of approvals) {
-      if (!labels.has(walletId)) {
-        labels.set(walletId, (await get(`/wallets/${encodeURIComponent(walletId)}`)).label);
-      }
+    const { approvals } = await getNamed(`/approvals${query({ asset: everything() })}`);
+    for (const approval of approvals) {
+      approval.wallet = await titleOf(approval.walletId);
     }
     parts.empty.hidden = approvals.length > 0;
     const make = (approval) => makeItem(approval, parts, refresh);
-    fillList(parts.list, approvals, (approval) => approval.id, make, (item, approval) =>
-      fillItem(item, approval, labels.get(approval.walletId)),
-    );
+    fillList(parts.list, approvals, (approval) => approval.id, make, fillItem);
   };
   await refresh();
   return { root: parts.root, refresh, poll: refresh };
@@ -41,10 +42,16 @@ function makeItem(approval, parts, refresh) {
   return item;
 }
 
-function fillItem(item, approval, wallet) {
-  const { transfer } = approval;
-  show(item.amount, requested(transfer), symbol());
-  fillAddress(item.to, transfer.recipient);
+function fillItem(item, approval) {
+  const { transfer, wallet } = approval;
+  item.toRow.hidden = Boolean(approval.operations);
+  if (approval.operations) {
+    showAll(item.amount, sizesOf(approval.operations));
+    fillOperations(item.operations, asRequested(approval.operations), { memo: transfer.memo });
+  } else {
+    show(item.amount, requested(transfer), symbol());
+    fillAddress(item.to, transfer.recipient);
+  }
   setText(item.wallet, wallet);
   setText(item.fee, feeOf(transfer));
   item.memoRow.hidden = !transfer.memo;
@@ -69,20 +76,27 @@ function feeOf(transfer) {
   return say(names[transfer.urgency] ?? "urgencySoon");
 }
 
+function detailOf({ transfer, operations }, doubtful) {
+  if (operations) {
+    return doubtful ? say("restoredOperationsHelp", summaryOf(operations)) : summaryOf(operations);
+  }
+  const { recipient } = transfer;
+  const party = nameOf(recipient) ? `${nameOf(recipient)} (${recipient})` : recipient;
+  return say(doubtful ? "restoredDecisionHelp" : "decisionHelp", sentence(requested(transfer), symbol()), party);
+}
+
 async function decideOn(decision, item, approval, parts, refresh) {
   await once(item[decision], async () => {
     const doubtful = decision === "approve" && approval.restored;
-    const help = doubtful ? "restoredDecisionHelp" : "decisionHelp";
-    const { recipient } = approval.transfer;
     const [question, done] = DECISIONS[decision];
-    const party = nameOf(recipient) ? `${nameOf(recipient)} (${recipient})` : recipient;
-    const detail = say(help, sentence(requested(approval.transfer), symbol()), party);
+    const detail = detailOf(approval, doubtful);
     if (!(await ask(say(question), detail, say(decision)))) {
       return;
     }
     parts.error.replaceChildren();
     try {
-      await post(`/approvals/${encodeURIComponent(approval.id)}/${decision}${doubtful ? "?unpaid=true" : ""}`);
+      const kind = decision === "approve" && approval.operations && "assets";
+      await post(`/approvals/${encodeURIComponent(approval.id)}/${decision}${query({ unpaid: doubtful || "", kind: kind || "" })}`);
       announce(say(done));
     } catch (failure) {
       explain(parts.error, failure);

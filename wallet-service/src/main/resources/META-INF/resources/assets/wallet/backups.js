@@ -1,11 +1,9 @@
 // The whole wallet as one encrypted file, and back.
-import { download, explain, post, upload } from "./api.js";
+import { download, explain, post, saveFile, upload } from "./api.js";
 import { announce, ask, copy, once, say, setOptional, setText } from "./dom.js";
+import { submits } from "./forms.js";
 
 const SHORTEST_PASSPHRASE = 8;
-
-/** Some browsers begin to read what is saved only after a while. */
-const KEPT_MILLIS = 60_000;
 
 export async function backupsView() {
   const parts = copy("view-backups");
@@ -13,20 +11,6 @@ export async function backupsView() {
   submits(parts.restore, parts.restoreError, () => restore(parts));
   parts.release.addEventListener("click", () => once(parts.release, () => release(parts)));
   return { root: parts.root };
-}
-
-function submits(form, error, work) {
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    once(form.querySelector("button"), async () => {
-      error.replaceChildren();
-      try {
-        await work();
-      } catch (failure) {
-        explain(error, failure);
-      }
-    });
-  });
 }
 
 async function make(parts) {
@@ -41,11 +25,7 @@ async function make(parts) {
   }
   const file = await download("/backup", { passphrase });
   parts.make.reset();
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(file);
-  link.download = `rensa-wallet-${new Date().toISOString().slice(0, 10)}.backup`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MILLIS);
+  saveFile(file, `rensa-wallet-${new Date().toISOString().slice(0, 10)}.backup`);
   announce(say("downloaded"));
 }
 

@@ -1,5 +1,5 @@
 // A new wallet: fresh words, words that exist, or addresses to watch. Fresh words are held in this view's memory alone.
-import { explain, post } from "./api.js";
+import { explain, get, post, query } from "./api.js";
 import { announce, ask, copy, once, say } from "./dom.js";
 
 const WORDS_ASKED = 3;
@@ -30,9 +30,15 @@ async function make(parts, view) {
     parts.error.textContent = request;
     return;
   }
+  const reference = parts.reference.value.trim() || undefined;
   let wallet;
   try {
-    wallet = await post("/wallets", request);
+    // The API answers a known reference with its wallet, which would look like a new one here.
+    const [existing] = reference ? (await get(`/wallets${query({ reference })}`)).wallets : [];
+    if (existing) {
+      throw new Error(say("referenceTaken", existing.label));
+    }
+    wallet = await post("/wallets", { ...request, reference });
   } catch (failure) {
     explain(parts.error, failure);
     return;

@@ -6,12 +6,15 @@ const SEPARATORS = [",", ";", "\t", "|"];
 /** Text that stands in rows and never in a title: an address. */
 const DATA = /\b[a-z]{1,30}1[02-9ac-hj-np-z]{50,}/i;
 const KEY = "recipient";
-const COLUMNS = [KEY, "amount", "coins", "memo", "fee"];
-const DEFAULT_COLUMNS = [KEY, "coins", "memo"];
-const NUMBERS = ["amount", "coins", "fee"];
+const NUMBERS = ["amount", "coins", "quantity", "fee"];
+
+/** The columns of a table, by the name of its column with decimal numbers: of coins, or of an asset. */
+const COLUMNS = { coins: [KEY, "amount", "coins", "memo", "fee"], quantity: [KEY, "amount", "quantity", "memo"] };
+const SUMS = ["金額", "送金額"];
 const JAPANESE = new Map([
   ...["宛先", "送金先", "振込先", "支払先", "受取人", "アドレス"].map((word) => [word, KEY]),
-  ...["金額", "送金額", "コイン"].map((word) => [word, "coins"]),
+  ["コイン", "coins"],
+  ...["数量", "ポイント"].map((word) => [word, "quantity"]),
   ...["メモ", "摘要", "備考"].map((word) => [word, "memo"]),
 ]);
 
@@ -33,19 +36,20 @@ export class Unclear extends Error {
  * The separator, the units in the headings, and the rows of a table. Each row has its line number, its cells by column, and perhaps a problem.
  *
  * @param isName tells whether a cell names a known recipient; such a line is never skipped as a title
+ * @param sum the column with decimal numbers: `coins` or `quantity`
  */
-export function readTable(text, isName) {
+export function readTable(text, isName, sum) {
   const head = findHead(text, isName);
   if (!head) {
-    return readWithoutHead(text);
+    return readWithoutHead(text, [KEY, sum, "memo"]);
   }
   const [{ cells }, ...rows] = parse(text.slice(head.start), head.separator, head.line);
-  const headings = cells.map(headingOf);
+  const headings = cells.map(headingOf).map(([name, unit]) => [SUMS.includes(name) ? sum : name, unit]);
   const names = headings.map(([name]) => name);
   const named = names.filter(Boolean);
-  const unknown = named.find((name) => !COLUMNS.includes(name));
+  const unknown = named.find((name) => !COLUMNS[sum].includes(name));
   if (unknown) {
-    throw new Unclear("payoutColumnUnknown", head.line, unknown);
+    throw new Unclear(sum === "coins" ? "payoutColumnUnknown" : "payoutAssetColumn", head.line, unknown);
   }
   if (new Set(named).size < named.length) {
     throw new Unclear("payoutColumnTwice");
@@ -56,13 +60,13 @@ export function readTable(text, isName) {
 }
 
 /** Only the page accepts this form, because the user sees in the preview how it was read. */
-function readWithoutHead(text) {
+function readWithoutHead(text, names) {
   const separator = text.includes("\t") ? "\t" : (/[,;|]/.exec(text.replace(/"[^"]*"/g, ""))?.[0] ?? ",");
   const rows = parse(text, separator, 1)
     .filter((row) => row.cells.some(Boolean))
     // "Aiko,1,5" may mean 1.5 coins, or 1 coin with the memo 5.
-    .map((row) => assign(row, DEFAULT_COLUMNS, separator, /^\d[\d.]*,\d[\d.]*$/.test(row.cells.slice(1, 3).join())));
-  return { separator, names: DEFAULT_COLUMNS, units: new Map(), rows };
+    .map((row) => assign(row, names, separator, /^\d[\d.]*,\d[\d.]*$/.test(row.cells.slice(1, 3).join())));
+  return { separator, names, units: new Map(), rows };
 }
 
 function assign({ line, cells, text }, names, separator, split = cells.length > names.length && hasHalves(cells)) {

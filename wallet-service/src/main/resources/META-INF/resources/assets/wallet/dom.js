@@ -22,11 +22,11 @@ export function copy(name) {
   return parts;
 }
 
-/** A text of the page, with values for %1 and %2. A key that ends in "One" holds the singular. */
+/** A text of the page, with values for %1 to %3. A key that ends in "One" holds the singular. */
 export function say(key, ...values) {
   const find = (name) => document.getElementById("texts").content.querySelector(`[data-text="${name}"]`);
   const entry = (String(values[0]) === "1" && find(`${key}One`)) || find(key);
-  return entry.textContent.replace(/%([12])/g, (_, place) => values[place - 1]);
+  return entry.textContent.replace(/%([123])/g, (_, place) => values[place - 1]);
 }
 
 /** Sets a text only if it is another one, so that a screen reader does not hear it twice. */
@@ -98,6 +98,10 @@ export function clockText(millis) {
 }
 
 function distance(time) {
+  // A lab can move the ledger's time ahead. Less than a minute is only the difference between two clocks.
+  if (time - Date.now() > 60_000) {
+    return shortTime.format(time);
+  }
   const seconds = Math.min(0, Math.round((time - Date.now()) / 1000));
   const steps = [
     [60, 1, "second"],

@@ -1,8 +1,9 @@
 // Hears the wallet's events, so that the page looks when something has happened and not by the clock alone.
-import { credentials } from "./api.js";
+import { commonHeaders } from "./api.js";
 import { addressOf } from "./place.js";
 
 const RETRY_MILLIS = 10_000;
+const TYPES = "transfer,received,asset-transfer,asset-received";
 
 let hearing = false;
 
@@ -31,8 +32,8 @@ async function hear(moved) {
   const leave = () => document.visibilityState === "visible" || left.abort();
   document.addEventListener("visibilitychange", leave);
   try {
-    const answer = await fetch(addressOf("/events"), {
-      headers: { Accept: "text/event-stream", ...credentials() },
+    const answer = await fetch(addressOf(`/events?types=${TYPES}`), {
+      headers: { Accept: "text/event-stream", ...commonHeaders() },
       cache: "no-store",
       signal: left.signal,
     });

@@ -20,6 +20,6 @@ export function linkTransfer(link, { transactionId, state, formerChain, sender, 
 }
 
 /** The id of a mining reward is the hash of its block. */
-export function linkReceived(link, { id, formerChain, sender, recipient }) {
-  linkToExplorer(link, !formerChain && `/${sender ? "tx" : "block"}/${id}`, [sender, recipient]);
+export function linkReceived(link, { id, transactionId, formerChain, sender, recipient }) {
+  linkToExplorer(link, !formerChain && `/${sender ? "tx" : "block"}/${transactionId ?? id}`, [sender, recipient]);
 }

@@ -1,116 +1,121 @@
-// What a wallet paid and received, as one list by time, or one of the two.
-import { get } from "./api.js";
-import { copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
-import { linkReceived, linkTransfer } from "./explorer.js";
+// What a wallet paid and received, as one list by time. A payout is one row, unless a search looks for its lines.
+import { get, query } from "./api.js";
+import { copy, fillList, say, setOptional, setText } from "./dom.js";
+import { clicks } from "./forms.js";
+import { fillPayout, fillReceived, fillTransfer } from "./history-rows.js";
+import { searchOf } from "./history-search.js";
 import { incomingOf } from "./incoming.js";
-import { sentence, show } from "./money.js";
-import { showParty } from "./names.js";
-import { status, symbol } from "./network.js";
-import { showReceivedState, showState } from "./states.js";
+import { sentence } from "./money.js";
+import { learnNames } from "./names.js";
+import { everything, status, symbol } from "./network.js";
 
 const PAGE = 20;
 
-/** Most that the API gives at once. */
-const MOST_AT_ONCE = 1000;
-
+/** Most that every list of the API gives at once. */
+const MOST_AT_ONCE = 100;
 const NONE = { items: [], more: false };
+const RECEIVED_STATES = ["mined", "final", "orphaned"];
 
 /** The payments in a wallet's view. Returns the view's `refresh` and `poll` for them. */
 export function historyOf(parts, path) {
   const loadIncoming = incomingOf(path);
   const history = { most: PAGE };
   const refresh = async () => {
+    const filter = search.filter();
     // Older payments are reloaded too, because a reorganisation can change them.
-    [history.sent, history.received, history.search, history.incoming] = await Promise.all([
-      status().network ? read(path, "transfers", history.most) : NONE,
-      status().network ? read(path, "received", history.most) : NONE,
+    const [lists, scan, incoming] = await Promise.all([
+      readLists(path, filter, history.most),
       status().network ? get("/received/search") : {},
       loadIncoming(),
     ]);
-    showHistory(parts, path, history);
+    await learnNames([lists, incoming]);
+    // A slow answer must not replace the results of a later search.
+    if (filter === search.filter()) {
+      Object.assign(history, lists, { filter, scan, incoming });
+    }
+    if (history.scan) {
+      showHistory(parts, path, history);
+    }
   };
   const poll = async () => {
     history.incoming = await loadIncoming();
+    await learnNames(history.incoming);
     showHistory(parts, path, history);
   };
-  parts.more.addEventListener("click", () => {
+  const search = searchOf(parts, path, () => {
+    history.most = PAGE;
+    return refresh();
+  });
+  clicks(parts.more, parts.trouble, () => {
     history.most += PAGE;
-    once(parts.more, refresh);
+    return refresh();
   });
   parts.choice.addEventListener("change", () => showHistory(parts, path, history));
-  return { refresh, poll: () => (history.search.running ? refresh() : poll()) };
+  return { refresh, poll: () => (history.scan.running ? refresh() : poll()) };
+}
+
+async function readLists(path, filter, most) {
+  const all = { ...filter, asset: filter?.asset === "coin" ? "" : (filter?.asset ?? everything()) };
+  const list = (kind, parameters, wanted) => (wanted && status().network ? read(path, kind, parameters, most) : NONE);
+  const [sent, received, payouts] = await Promise.all([
+    list("transfers", { ...all, payouts: Boolean(filter) }, all.state !== "orphaned"),
+    list("received", all, !all.state || RECEIVED_STATES.includes(all.state)),
+    list("payouts", { asset: all.asset }, !filter),
+  ]);
+  return { sent, received, payouts };
+}
+
+/** The newest of a kind, by pages. */
+async function read(path, kind, parameters, most) {
+  const items = [];
+  let before;
+  do {
+    const page = await get(`${path}/${kind}${query({ ...parameters, limit: Math.min(most - items.length, MOST_AT_ONCE), before })}`);
+    items.push(...page[kind]);
+    before = page.next;
+  } while (before && items.length < most);
+  return { items, more: Boolean(before) };
 }
 
 function showHistory(parts, path, history) {
   const wanted = parts.choice.elements.direction.value;
-  const sent = wanted === "received" ? NONE : history.sent;
+  const [sent, payouts] = wanted === "received" ? [NONE, NONE] : [history.sent, history.payouts];
   const received = wanted === "sent" ? NONE : history.received;
   const known = new Set(history.received.items.map((payment) => payment.id));
   const pending = history.incoming.payments.filter((payment) => !known.has(payment.id));
   showProgress(parts, history, pending);
-  const entryOf = (payment) => ({ key: `in ${payment.id}`, at: payment.atMillis ?? Number.MAX_VALUE, payment });
+  const rows = (name, items, fill) => items.map((item) => ({ key: `${name} ${item.id}`, item, fill }));
+  const out = [...rows("out", sent.items, fillTransfer), ...rows("payout", payouts.items, fillPayout)];
   const all = [
-    ...sent.items.map((transfer) => ({ key: `out ${transfer.id}`, at: transfer.createdAtMillis, transfer })),
-    ...(wanted === "sent" ? [] : [...pending, ...received.items]).map(entryOf),
-  ].sort((a, b) => b.at - a.at);
-  const make = () => copy("item-transfer");
-  fillList(parts.history, all.slice(0, history.most), (entry) => entry.key, make, (item, entry) =>
-    entry.transfer ? fillTransfer(item, entry.transfer) : fillReceived(item, entry.payment, path),
+    ...rows("in", wanted === "sent" || history.filter ? [] : pending, fillReceived),
+    ...merge(out.sort((a, b) => b.item.createdAtMillis - a.item.createdAtMillis), rows("in", received.items, fillReceived)),
+  ];
+  fillList(parts.history, all.slice(0, history.most), (row) => row.key, () => copy("item-transfer"), (item, row) =>
+    row.fill(item, row.item, path),
   );
   parts.empty.hidden = all.length > 0 || !status().network;
-  parts.more.hidden = !(sent.more || received.more || all.length > history.most);
+  setText(parts.empty, say(history.filter ? "noMatches" : "historyEmpty"));
+  parts.more.hidden = !(sent.more || received.more || payouts.more || all.length > history.most);
 }
 
-function showProgress(parts, { search, incoming }, pending) {
-  const { running, nextHeight, endHeight } = search;
+function merge(sent, received) {
+  const rows = [];
+  while (sent.length > 0 && received.length > 0) {
+    rows.push(isLater(sent[0].item, received[0].item) ? sent.shift() : received.shift());
+  }
+  return [...rows, ...sent, ...received];
+}
+
+/** Requests carry the wallet's time and blocks the ledger's. Where a lab has moved the latter ahead, heights decide. */
+function isLater(sent, received) {
+  const isAhead = received.atMillis > status().timeMillis + 60_000;
+  return isAhead && sent.height !== undefined ? sent.height >= received.height : sent.createdAtMillis >= received.atMillis;
+}
+
+function showProgress(parts, { scan, incoming }, pending) {
+  const { running, nextHeight, endHeight } = scan;
   const searched = Math.max(0, nextHeight - 1).toLocaleString("en");
   setOptional(parts.searching, running ? say("searching", searched, endHeight?.toLocaleString("en") ?? "…") : "");
   const sum = pending.reduce((total, payment) => total + BigInt(payment.amount), 0n);
   setOptional(parts.incoming, sum ? say(incoming.complete ? "incoming" : "incomingAtLeast", sentence(sum, symbol())) : "");
-}
-
-/** The newest of a kind, by pages. */
-async function read(path, kind, most) {
-  const items = [];
-  let next = "";
-  do {
-    const size = Math.min(most - items.length, MOST_AT_ONCE);
-    const page = await get(`${path}/${kind}?limit=${size}${next && `&before=${encodeURIComponent(next)}`}`);
-    items.push(...page[kind]);
-    next = page.next ?? "";
-  } while (next && items.length < most);
-  return { items, more: Boolean(next) };
-}
-
-function fillTransfer(parts, transfer) {
-  parts.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
-  if (transfer.kind === "payment") {
-    showParty(parts.to, transfer.recipient, "toWhom");
-  } else {
-    setText(parts.to, say("gapFiller"));
-  }
-  show(parts.amount, -BigInt(transfer.amount), symbol());
-  showState(parts.state, transfer);
-  parts.amount.classList.toggle("gone", ["failed", "replaced", "expired"].includes(transfer.state));
-  linkTransfer(parts.explorer, transfer);
-  setTime(parts.time, transfer.createdAtMillis);
-  setOptional(parts.memo, transfer.memo);
-}
-
-function fillReceived(parts, payment, path) {
-  parts.link.href = `#${path}/received/${encodeURIComponent(payment.id)}`;
-  if (payment.sender) {
-    showParty(parts.to, payment.sender, "fromWhom");
-  } else {
-    setText(parts.to, say("reward"));
-  }
-  show(parts.amount, payment.amount, symbol(), "+");
-  parts.amount.classList.toggle("in", ["mined", "final"].includes(payment.state));
-  parts.amount.classList.toggle("gone", payment.state === "orphaned");
-  showReceivedState(parts.state, payment);
-  linkReceived(parts.explorer, payment);
-  if (payment.atMillis !== undefined) {
-    setTime(parts.time, payment.atMillis);
-  }
-  setOptional(parts.memo, payment.memo);
 }

@@ -1,7 +1,9 @@
 // API keys: who may call, and what each may do.
 import { call, explain, get, keepKey, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText, timeText } from "./dom.js";
+import { titlesOf } from "./names.js";
 import { loadStatus, status } from "./network.js";
+import { pickWallets } from "./picker.js";
 import { showSecret } from "./secret.js";
 
 const ROLES = {
@@ -11,15 +13,35 @@ const ROLES = {
   admin: "roleAdminShort",
 };
 
+const MAX_NAMED = 3;
+
 export async function keysView() {
   const parts = copy("view-keys");
-  const refresh = async () => showKeys(parts, (await get("/keys")).keys, refresh);
+  const titleOf = titlesOf();
+  const refresh = async () => {
+    const { keys } = await get("/keys");
+    const scopes = await Promise.all(keys.map((key) => scopeOf(key, titleOf)));
+    showKeys(parts, keys.map((key, at) => ({ ...key, scope: scopes[at] })), refresh);
+  };
+  parts.picker = await pickWallets(parts.wallets, { many: true });
+  parts.role.addEventListener("change", () => showScope(parts));
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();
     once(parts.submit, () => make(parts, refresh));
   });
   await refresh();
   return { root: parts.root, refresh };
+}
+
+async function scopeOf({ wallets = [] }, titleOf) {
+  const named = (await Promise.all(wallets.slice(0, MAX_NAMED).map(titleOf))).join(", ");
+  const others = wallets.length - MAX_NAMED;
+  return named && say("keyLimitedTo", others > 0 ? say("andMore", named, others) : named);
+}
+
+/** An administrator's key cannot be limited. */
+function showScope(parts) {
+  parts.wallets.hidden = parts.role.value === "admin";
 }
 
 function showKeys(parts, keys, refresh) {
@@ -32,12 +54,14 @@ function showKeys(parts, keys, refresh) {
   if (first) {
     parts.role.value = "admin";
   }
+  showScope(parts);
   const make = (key) => makeItem(key, parts, refresh);
   const newest = [...keys].reverse();
   fillList(parts.list, newest, (key) => key.id, make, (item, key) => {
     setText(item.name, key.name);
     setText(item.role, say(ROLES[key.role]));
     setText(item.made, say("keyMade", timeText(key.createdAtMillis), key.createdBy));
+    setOptional(item.scope, key.scope);
     const revoked = key.revokedAtMillis !== undefined;
     setOptional(item.revoked, revoked ? say("keyRevoked", timeText(key.revokedAtMillis), key.revokedBy) : "");
     item.revoke.hidden = revoked;
@@ -75,12 +99,14 @@ async function make(parts, refresh) {
   const alone = status().access === "loopback";
   let key;
   try {
-    key = await post("/keys", { name, role: parts.role.value });
+    const wallets = parts.wallets.hidden ? [] : parts.picker.chosen().map(({ id }) => id);
+    key = await post("/keys", { name, role: parts.role.value, ...(wallets.length > 0 && { wallets }) });
   } catch (failure) {
     explain(parts.error, failure);
     return;
   }
   parts.form.reset();
+  parts.picker.clear();
   if (alone) {
     // From now on every call needs a key, and this tab would be shut out of what it is showing.
     keepKey(key.secret);

@@ -2,7 +2,12 @@
 // `refresh` reloads all its data after a change, and `poll` reloads the small part that no event announces.
 import { administrationView } from "./administration.js";
 import { NoAnswer, Problem, apiKey, explain, get, keepKey } from "./api.js";
-import { approvalsView } from "./approvals.js";
+import { approvalsView, loadWaiting } from "./approvals.js";
+import { assetView, assetsView } from "./asset/asset.js";
+import { defineView } from "./asset/define.js";
+import { reportView } from "./asset/report.js";
+import { spendView } from "./asset/spend.js";
+import { taskView } from "./asset/tasks.js";
 import { backupsView } from "./backups.js";
 import { contactsView } from "./contacts.js";
 import { createView } from "./create.js";
@@ -12,13 +17,14 @@ import { linkToExplorer } from "./explorer.js";
 import { keyView } from "./key.js";
 import { keysView } from "./keys.js";
 import { loadNames } from "./names.js";
-import { height, loadStatus, status } from "./network.js";
+import { hasAssets, height, loadStatus, status } from "./network.js";
 import { payoutView } from "./payout.js";
 import { payoutReportView } from "./payouts.js";
 import { receiveView } from "./receive.js";
 import { receivedView } from "./received.js";
 import { sendView } from "./send.js";
 import { settingsView } from "./settings.js";
+import { statementView } from "./statement.js";
 import { offerThemes } from "../theme.js";
 import { transferView } from "./transfer.js";
 import { vaultView } from "./vault.js";
@@ -45,6 +51,14 @@ const ROUTES = [
   [/^#\/wallets\/([^/]+)\/payouts$/, "wallets", payoutView],
   [/^#\/wallets\/([^/]+)\/payouts\/([^/]+)$/, "wallets", payoutReportView],
   [/^#\/wallets\/([^/]+)\/settings$/, "wallets", settingsView],
+  [/^#\/wallets\/([^/]+)\/statement$/, "wallets", statementView],
+  [/^#\/wallets\/([^/]+)\/(\d+)\/(redeem|transfer)\/([^/]+)$/, "wallets", spendView],
+  [/^#\/wallets\/([^/]+)\/issue\/([^/]+)$/, "wallets", payoutView],
+  [/^#\/assets$/, "assets", assetsView],
+  [/^#\/assets\/new$/, "assets", defineView],
+  [/^#\/assets\/([^/]+)$/, "assets", assetView],
+  [/^#\/assets\/([^/]+)\/statement$/, "assets", reportView],
+  [/^#\/assets\/([^/]+)\/(issue|admit|freeze|unfreeze|reclaim|hand-over)$/, "assets", taskView],
   [/^#\/transfers\/([^/]+)$/, "wallets", transferView],
   [/^#\/approvals$/, "approvals", approvalsView],
   [/^#\/contacts$/, "contacts", contactsView],
@@ -149,7 +163,7 @@ function problemView(failure) {
 /** The parts around the view that the status does not cover. */
 async function loadFrame() {
   statusAtReload = status();
-  const [vault, { approvals }] = await Promise.all([get("/vault"), get("/approvals?state=awaiting-approval")]);
+  const [vault, approvals] = await Promise.all([get("/vault"), loadWaiting()]);
   document.getElementById("notice-locked").hidden = !vault.locked;
   const count = document.getElementById("approvals-count");
   count.hidden = approvals.length === 0;
@@ -158,7 +172,7 @@ async function loadFrame() {
 }
 
 function showStatus() {
-  const { network, ready } = status();
+  const { network, ready, limited } = status();
   document.getElementById("notice-silent").hidden = true;
   document.getElementById("notice-nodes").hidden = ready;
   const tip = height();
@@ -167,6 +181,11 @@ function showStatus() {
     ready ? say("networkIs", network.name, tip.toLocaleString("en")) : say("networkUnknown"),
   );
   document.getElementById("with-key").hidden = !apiKey();
+  const lacks = { assets: !hasAssets(), contacts: limited, vault: limited, administration: limited };
+  for (const link of document.querySelectorAll("[data-nav]")) {
+    link.parentElement.hidden = Boolean(lacks[link.dataset.nav]);
+  }
+  document.body.classList.toggle("limited", Boolean(limited));
 }
 
 function changed() {
@@ -182,7 +201,10 @@ async function keepFresh() {
     await pause(BURST_MILLIS);
     woken = new Promise((resolve) => (wake = resolve));
     if (document.visibilityState === "visible" && view?.refresh) {
+      const begun = Date.now();
       await refresh(view);
+      // A busy wallet has events all the time. The page then works at most half of the time.
+      await pause(Math.min(Date.now() - begun, POLL_MILLIS));
     }
   }
 }

@@ -1,6 +1,6 @@
-// Amounts are integers of mon, held as BigInt: a float would lose coins without a word.
+// Amounts are BigInt with eight decimals: a float would lose coins without a word. For coins these are mon. Quantities of
+// assets get the same scale, so that one set of functions writes both.
 const DECIMALS = 8;
-const MON_A_COIN = 10n ** BigInt(DECIMALS);
 const MOST = 2n ** 63n - 1n;
 
 /** One separator and three digits after it: a thousand and more in one country, one and a fraction in another. */
@@ -32,12 +32,33 @@ export function parseNumber(text, pointIsDecimal = true) {
 
 /** Coins as people write them, as mon; null for anything else. */
 export function parseCoins(text, pointIsDecimal = true) {
-  const match = /^(\d{1,20})(?:\.(\d{1,8}))?$/.exec(parseNumber(text, pointIsDecimal) ?? "");
-  if (!match) {
+  return parseQuantity(text, DECIMALS, pointIsDecimal);
+}
+
+/** The same for an asset with so many decimals. Without any, the comma of 1,000 can only set thousands apart. */
+export function parseQuantity(text, decimals, pointIsDecimal = true) {
+  const plain = plainOf(text);
+  const number = parseNumber(decimals === 0 && EITHER.test(plain) ? plain.replace(",", "") : plain, pointIsDecimal && decimals > 0);
+  if (!/^\d{1,20}(\.\d{1,8})?$/.test(number ?? "")) {
     return null;
   }
-  const mon = BigInt(match[1]) * MON_A_COIN + BigInt((match[2] ?? "").padEnd(DECIMALS, "0"));
-  return mon > MOST ? null : mon;
+  const amount = exact(number);
+  const units = exactToUnits(amount, decimals);
+  return units > MOST || unitsToExact(units, decimals) !== amount ? null : amount;
+}
+
+/** The amount of a decimal text of the API. */
+export function exact(quantity) {
+  const [whole, decimals = ""] = String(quantity).split(".");
+  return BigInt(whole + decimals.padEnd(DECIMALS, "0"));
+}
+
+export function unitsToExact(units, decimals) {
+  return BigInt(units) * 10n ** BigInt(DECIMALS - decimals);
+}
+
+export function exactToUnits(amount, decimals) {
+  return amount / 10n ** BigInt(DECIMALS - decimals);
 }
 
 /** The key of the page's words for an amount that cannot be read. */
@@ -61,68 +82,45 @@ export function coins(mon) {
   return short ? `${whole}.${short}` : whole;
 }
 
-/** The same for sentences, with separators and the coin's symbol. */
+/** The same for people, as the explorer writes it: 999,200 or −1.5. */
+export function grouped(mon) {
+  const [whole, decimals] = coins(mon).split(".");
+  return whole.replace(/\B(?=(\d{3})+$)/g, ",").replace("-", "−") + (decimals ? `.${decimals}` : "");
+}
+
 export function sentence(mon, symbol) {
-  const [whole, decimals] = split(BigInt(mon));
-  const short = decimals.replace(/0+$/, "");
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ",");
-  return `${grouped}${short ? "." + short : ""} ${symbol}`.trim();
+  return `${grouped(mon)} ${symbol}`.trim();
 }
 
 /**
- * Fills an element with an amount: all eight decimals, those that say nothing faint, groups set apart by thin space that
- * is not part of the text, so that a copied amount is a number.
+ * Fills an element with an amount and its symbol.
  *
- * @param plus what stands before an amount that is not below zero
+ * @param plus what stands before an amount above zero
  */
 export function show(element, mon, symbol, plus = "") {
-  const exact = BigInt(mon);
-  const text = `${plus}${exact} ${symbol}`;
-  if (element.dataset.shown === text) {
+  showAll(element, [{ amount: BigInt(mon), symbol, plus }]);
+}
+
+/** The same for several amounts, each on its own line. */
+export function showAll(element, amounts) {
+  const lines = amounts.map(({ amount, symbol, plus }) => [(amount > 0n ? plus : "") + grouped(amount), symbol]);
+  if (element.textContent === lines.map((line) => line.join(" ")).join("")) {
     return;
   }
-  element.dataset.shown = text;
-  element.title = `${exact} mon`;
-  const [whole, decimals] = split(exact);
-  const said = decimals.replace(/0+$/, "");
-  const number = document.createElement("span");
-  number.className = "number";
-  const digits = whole.replace("-", "");
-  number.append(exact < 0n ? "−" : plus, ...groups(digits, digits.length % 3 || 3));
-  const fraction = [part(said ? "" : "faint", "."), ...groups(said, 3), ...faint(decimals, said.length)];
-  number.append(...fraction);
-  const unit = document.createElement("small");
-  unit.textContent = symbol;
-  element.replaceChildren(number, " ", unit);
+  element.replaceChildren(
+    ...lines.map(([number, symbol]) => {
+      const line = document.createElement("span");
+      const unit = document.createElement("small");
+      line.className = "figure";
+      unit.textContent = symbol;
+      line.append(`${number} `, unit);
+      return line;
+    }),
+  );
 }
 
 function split(mon) {
   const sign = mon < 0n ? "-" : "";
   const digits = (mon < 0n ? -mon : mon).toString().padStart(DECIMALS + 1, "0");
   return [sign + digits.slice(0, -DECIMALS), digits.slice(-DECIMALS)];
-}
-
-function groups(digits, first) {
-  const parts = [];
-  for (let from = 0, to = first; from < digits.length; from = to, to += 3) {
-    parts.push(part(from > 0 ? "group" : "", digits.slice(from, to)));
-  }
-  return parts;
-}
-
-function faint(decimals, from) {
-  const parts = [];
-  for (let at = from; at < decimals.length; ) {
-    const end = Math.min(decimals.length, at - (at % 3) + 3);
-    parts.push(part(at % 3 === 0 && at > 0 ? "faint group" : "faint", decimals.slice(at, end)));
-    at = end;
-  }
-  return parts;
-}
-
-function part(classes, text) {
-  const span = document.createElement("span");
-  span.className = classes;
-  span.textContent = text;
-  return span;
 }

@@ -1,40 +1,112 @@
-// Names for addresses: contacts, own wallets, the faucet and nodes, in this order.
+// Names for addresses: contacts, own wallets, the faucet and nodes, in this order. There may be millions of wallets, so a
+// view begins with the first ones and asks for the others that it needs.
 import { isAddress } from "./address.js";
-import { get } from "./api.js";
+import { get, query } from "./api.js";
 import { say, setText, shortened } from "./dom.js";
 import { status } from "./network.js";
 
 export const FAUCET = "faucet";
-const MAX_WALLETS = 1000;
+const FIRST_WALLETS = 100;
 
+/** One request asks for this many names or addresses, or fewer if its URL would become too long. */
+const MAX_ASKED = 100;
+const MAX_QUERY_CHARACTERS = 3000;
+const MAX_NAME_CHARACTERS = 255;
+const OF_ACCOUNT = " · ";
+
+let contacts = [];
+let wallets = new Map();
+let knowsAll = true;
+let asked = new Set();
 let byAddress = new Map();
 let byName = new Map();
 
 export async function loadNames() {
-  const [{ contacts }, { wallets }] = await Promise.all([get("/contacts"), get(`/wallets?limit=${MAX_WALLETS}`)]);
+  const [book, first] = await Promise.all([get("/contacts"), get(`/wallets?limit=${FIRST_WALLETS}`)]);
+  [contacts, wallets, knowsAll, asked] = [book.contacts, new Map(), !first.next, new Set()];
+  remember(first.wallets);
+  return { contacts };
+}
+
+function remember(found) {
+  found.filter((wallet) => wallet.id !== FAUCET).forEach((wallet) => wallets.set(wallet.id, wallet));
+  const own = [...wallets.values()];
   const entries = [
     ...contacts.map(({ name, address }) => ({ name, address })),
-    ...wallets.filter((wallet) => wallet.id !== FAUCET).flatMap(accountsOf),
+    ...own.flatMap(accountsOf),
+    ...own.map(({ reference, address }) => ({ name: reference, address })),
     { name: say("faucet"), address: status().faucetAddress },
     ...status().nodes.map((node) => ({ name: node.name, address: node.miner })),
   ].filter(({ name, address }) => name && address);
   byAddress = Map.groupBy(entries, (entry) => entry.address);
   byName = Map.groupBy(entries, (entry) => folded(entry.name));
-  return { contacts, wallets };
 }
 
 function accountsOf(wallet) {
   return wallet.accounts.map(({ index, label, address }) => ({
-    name: label || index > 0 ? `${wallet.label} · ${label ?? say("accountNumber", index)}` : wallet.label,
+    name: label || index > 0 ? wallet.label + OF_ACCOUNT + (label ?? say("accountNumber", index)) : wallet.label,
+    reference: wallet.reference,
     address,
   }));
+}
+
+/** Gets something from the API, and learns the names of the addresses in it. */
+export async function getNamed(path) {
+  const answer = await get(path);
+  await learnNames(answer);
+  return answer;
+}
+
+/** Learns the names of all addresses in some data. */
+export async function learnNames(data) {
+  const addresses = knowsAll || !status().network ? [] : (JSON.stringify(data).match(/(?<=")[a-z]+1p\w{58}(?=")/g) ?? []);
+  await lookUp("addresses", addresses.filter((address) => !byAddress.has(address) && isAddress(address, prefixOf(address))));
+}
+
+/** Learns all wallets that these texts can mean. `resolve` can rule out a second one only afterwards. */
+export async function learnTexts(texts) {
+  const wanted = texts.map((text) => text.trim()).filter((text) => text.length <= MAX_NAME_CHARACTERS && /^\P{Cc}+$/u.test(text));
+  const { addresses = [], names = [] } = Object.groupBy(wanted, (text) => (isAddress(text, prefixOf(text)) ? "addresses" : "names"));
+  await learnNames(addresses.slice(0, MAX_ASKED));
+  await lookUp("names", names.flatMap((name) => [name, name.normalize("NFKC"), name.split(OF_ACCOUNT)[0]]));
+}
+
+/** Learns some wallets whose label or reference begins with a text. */
+export async function learnPrefix(text, limit) {
+  if (!knowsAll && text) {
+    remember((await get(`/wallets${query({ q: text, limit })}`)).wallets);
+  }
+}
+
+async function lookUp(parameter, values) {
+  const open = knowsAll ? [] : [...new Set(values)].filter((value) => value && !asked.has(value));
+  const found = [];
+  for (let at = 0; at < open.length; ) {
+    const batch = [];
+    while (at < open.length && batch.length < MAX_ASKED && (batch.length === 0 || fits(batch, open[at]))) {
+      batch.push(open[at++]);
+    }
+    found.push(...(await get(`/names${query({ [parameter]: batch.join("\n") })}`)).wallets);
+  }
+  open.forEach((value) => asked.add(value));
+  if (found.length > 0) {
+    remember(found);
+  }
+}
+
+function fits(batch, value) {
+  return query({ all: [...batch, value].join("\n") }).length <= MAX_QUERY_CHARACTERS;
 }
 
 function folded(name) {
   return name.normalize("NFKC").trim().toLowerCase();
 }
 
-/** Each known address once, with its name. */
+function prefixOf(text) {
+  return status().network?.addressPrefix ?? text.toLowerCase().split("1")[0];
+}
+
+/** Each known address once, with its name and its wallet's reference. */
 export function namedAddresses() {
   return Array.from(byAddress.values(), ([first]) => first);
 }
@@ -51,18 +123,39 @@ export function labelOf(wallet) {
   return wallet.id === FAUCET ? say("faucet") : wallet.label;
 }
 
-/** Shows the name or the short form of an address, optionally inside the text with the given key. */
+/** The label with the reference, which tells wallets of the same label apart. */
+export function titleOf(wallet) {
+  return wallet.reference && wallet.reference !== wallet.label ? `${wallet.label} (${wallet.reference})` : labelOf(wallet);
+}
+
+/** Returns a function that gives the title of a wallet by its id, and asks for each wallet once. */
+export function titlesOf() {
+  const titles = new Map();
+  return async (id) => {
+    if (!titles.has(id)) {
+      // A watch-only wallet is deleted when another wallet takes over its accounts.
+      const gone = (failure) => (failure.code === "unknown-wallet" ? id : Promise.reject(failure));
+      titles.set(id, wallets.has(id) ? titleOf(wallets.get(id)) : await get(`/wallets/${encodeURIComponent(id)}`).then(titleOf, gone));
+    }
+    return titles.get(id);
+  };
+}
+
+/** The name or the short form of an address. */
+export function partyOf(address) {
+  return nameOf(address) ?? shortened(address);
+}
+
+/** Shows a party, optionally inside the text with the given key. */
 export function showParty(element, address, key) {
-  const name = nameOf(address) ?? shortened(address);
   element.title = address;
-  setText(element, key ? say(key, name) : name);
+  setText(element, key ? say(key, partyOf(address)) : partyOf(address));
 }
 
 /** The { address } that a text means, or the key of its { problem }. An ambiguous name is never guessed. */
 export function resolve(text) {
   const wanted = text.trim();
-  const prefix = status().network?.addressPrefix ?? wanted.toLowerCase().split("1")[0];
-  if (isAddress(wanted, prefix)) {
+  if (isAddress(wanted, prefixOf(wanted))) {
     return { address: wanted.toLowerCase() };
   }
   const [address, other] = new Set(byName.get(folded(wanted))?.map((entry) => entry.address));

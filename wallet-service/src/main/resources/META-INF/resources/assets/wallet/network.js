@@ -7,6 +7,15 @@ export function symbol() {
   return known?.network?.coinSymbol ?? "";
 }
 
+export function hasAssets() {
+  return known.rules >= 2;
+}
+
+/** The value of the parameter `asset` with which a list shows everything. Without it, lists show only coins. */
+export function everything() {
+  return hasAssets() ? "all" : "";
+}
+
 export function status() {
   return known;
 }

@@ -1,6 +1,6 @@
 // The payments of a table, and the text that the wallet gets of them: what the reader has seen is what is paid.
 import { nameOf, readTable, Unclear } from "./csv.js";
-import { isEither, parseCoins, parseNumber, sentence } from "./money.js";
+import { exactToUnits, isEither, parseCoins, parseNumber, parseQuantity, sentence, unitsToExact } from "./money.js";
 
 const MAX_MON_DIGITS = 19;
 const COINS = ["coins", "coin", "コイン"];
@@ -13,15 +13,17 @@ const YEN = ["jpy", "yen", "円", "¥"];
  * The payments of a text, each with its line number. A line that cannot be read has a `problem`. A last row with the total
  * is left out if it equals their sum.
  *
- * @param symbol of the network's coin
+ * @param symbol of the network's coin, or of the asset
+ * @param decimals of the asset; undefined for coins
  */
-export function readPayments(text, symbol, isName = () => false) {
-  const { separator, names, units, rows } = readTable(text, isName);
-  const column = names.includes("coins") ? "coins" : "amount";
-  if (names.includes("coins") === names.includes("amount")) {
-    throw new Unclear("payoutColumns");
+export function readPayments(text, symbol, isName = () => false, decimals = undefined) {
+  const written = decimals === undefined ? "coins" : "quantity";
+  const { separator, names, units, rows } = readTable(text, isName, written);
+  const column = names.includes(written) ? written : "amount";
+  if (names.includes(written) === names.includes("amount")) {
+    throw new Unclear(decimals === undefined ? "payoutColumns" : "payoutAssetColumns");
   }
-  const payments = rows.map((row) => readPayment(row, column, { units, symbol, isPoint: separator === "," }));
+  const payments = rows.map((row) => readPayment(row, column, { units, symbol, decimals, isPoint: separator === "," }));
   if (payments.length < 2 || !isTotal(payments.at(-1), isName)) {
     return payments;
   }
@@ -43,7 +45,7 @@ function readPayment({ line, cells, problem }, column, table) {
     return payment;
   }
   try {
-    const read = (name) => readAmount(cells[name], name, line, table);
+    const read = (name) => (table.decimals === undefined ? readAmount : readQuantity)(cells[name], name, line, table);
     return { ...payment, mon: read(column), fee: cells.fee ? read("fee") : null };
   } catch (failure) {
     if (failure instanceof Unclear) {
@@ -55,8 +57,8 @@ function readPayment({ line, cells, problem }, column, table) {
 
 /** The mon of a cell. Its unit stands in the cell, or else in the heading (WrittenAmount). */
 function readAmount(cell, column, line, { units, symbol, isPoint }) {
-  const [, before = "", number = cell, after = ""] = /^([^\d.,-]*)(-?\d(?:.*\d)?)(\D*)$/.exec(nameOf(cell)) ?? [];
-  const unit = (before + after).trim() || units.get(column) || (column === "coins" ? column : "");
+  const [number, given] = splitUnit(cell);
+  const unit = given || units.get(column) || (column === "coins" ? column : "");
   const coin = nameOf(symbol);
   const inCoins = COINS.includes(unit) || (unit !== "" && unit === coin) || (YEN.includes(unit) && YEN.includes(coin));
   if (inCoins === (unit === "" || unit === "mon")) {
@@ -65,11 +67,36 @@ function readAmount(cell, column, line, { units, symbol, isPoint }) {
   return inCoins ? known(parseCoins(number, isPoint), number, line, isPoint) : wholeMon(number, line);
 }
 
-/** The same payments as the wallet reads them without a doubt (RFC 4180). */
-export function writePayments(lines) {
+/** The amount of an asset in a cell. No unit but the asset's own symbol is certain. */
+function readQuantity(cell, column, line, { units, symbol, decimals, isPoint }) {
+  const [number, given] = splitUnit(cell);
+  const unit = given || units.get(column);
+  if (unit && (unit !== nameOf(symbol) || (column === "amount" && decimals > 0))) {
+    throw new Unclear("payoutAssetUnit", line, unit, symbol);
+  }
+  if (column === "amount") {
+    return unitsToExact(known(/^\d{1,19}$/.test(number) ? number : null, number, line, false), decimals);
+  }
+  const amount = parseQuantity(number, decimals, isPoint);
+  if (amount === null && parseNumber(number, isPoint) && !isEither(number, false)) {
+    throw new Unclear("payoutAssetDecimals", line, number, decimals);
+  }
+  return known(amount, number, line, isPoint && decimals > 0);
+}
+
+function splitUnit(cell) {
+  const [, before = "", number = cell, after = ""] = /^([^\d.,-]*)(-?\d(?:.*\d)?)(\D*)$/.exec(nameOf(cell)) ?? [];
+  return [number, (before + after).trim()];
+}
+
+/** The same payments as the wallet reads them without a doubt (RFC 4180). Lines of an asset have no fees. */
+export function writePayments(lines, decimals) {
   const quoted = (text) => `"${text.replaceAll('"', '""')}"`;
-  const rows = lines.map(({ recipient, mon, memo, fee }) => [quoted(recipient), mon, quoted(memo), fee ?? ""].join());
-  return ["recipient,amount,memo,fee", ...rows, ""].join("\r\n");
+  const ofCoins = decimals === undefined;
+  const rows = lines.map(({ recipient, mon, memo, fee }) =>
+    ofCoins ? [quoted(recipient), mon, quoted(memo), fee ?? ""] : [quoted(recipient), exactToUnits(mon, decimals), quoted(memo)],
+  );
+  return [ofCoins ? "recipient,amount,memo,fee" : "recipient,amount,memo", ...rows, ""].join("\r\n");
 }
 
 /** Mon have no decimals, so a separator before three digits is never certain. */

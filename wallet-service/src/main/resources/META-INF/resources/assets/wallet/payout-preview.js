@@ -3,7 +3,6 @@ import { copy, fillList, say, setOptional, setText } from "./dom.js";
 import { MAX_MEMO_BYTES, bytesOf, feeFor } from "./fees.js";
 import { sentence } from "./money.js";
 import { resolve, showParty } from "./names.js";
-import { symbol } from "./network.js";
 
 /** Of a longer table, the preview shows this many valid lines and this many lines with problems. */
 const MAX_SHOWN = 50;
@@ -33,20 +32,20 @@ function checkLine(payment, fees) {
   };
 }
 
-export function showPayout(parts, { valid, wrong, amounts, fees }) {
+export function showPayout(parts, { valid, wrong, amounts, fees }, symbol) {
   const shown = [...valid.slice(0, MAX_SHOWN), ...wrong.slice(0, MAX_SHOWN)].sort((a, b) => a.line - b.line);
   const hidden = valid.length + wrong.length - shown.length;
   fillList(parts.lines, shown, (line) => line.line, () => copy("item-payout-line"), (item, line) => {
     item.root.classList.toggle("wrong", Boolean(line.problem));
     setText(item.number, String(line.line));
     showParty(item.recipient, line.recipient);
-    setText(item.amount, line.mon === undefined ? "–" : sentence(line.mon, symbol()));
+    setText(item.amount, line.mon === undefined ? "–" : sentence(line.mon, symbol));
     setOptional(item.memo, line.memo);
     setOptional(item.problem, line.problem);
   });
   setOptional(parts.rest, hidden ? say("payoutRest", hidden.toLocaleString("en")) : "");
   setText(parts.count, say("payoutLines", valid.length.toLocaleString("en")));
-  setText(parts.sum, sentence(amounts, symbol()));
-  setText(parts.costFee, sentence(fees, symbol()));
-  setText(parts.costTotal, sentence(amounts + fees, symbol()));
+  setText(parts.sum, sentence(amounts, symbol));
+  setText(parts.costFee, sentence(fees, symbol));
+  setText(parts.costTotal, sentence(amounts + fees, symbol));
 }

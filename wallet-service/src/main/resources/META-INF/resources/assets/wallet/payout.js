@@ -1,14 +1,18 @@
 // Many payments from one text: what is in it, a last look, and one request that is paid once however often it is sent.
-import { call, explain, freshName, get } from "./api.js";
+import { call, explain, get, query } from "./api.js";
+import { loadAsset, loadAssets, loadHoldings, maySend } from "./asset/catalog.js";
+import { offerLastDay, readLastDay } from "./asset/tasks.js";
 import { Unclear } from "./csv.js";
-import { announce, ask, copy, fillList, once, say, setText, setTime } from "./dom.js";
+import { deliveryOf } from "./delivery.js";
+import { announce, ask, copy, fillList, say, setText, setTime } from "./dom.js";
 import { loadFees } from "./fees.js";
-import { sentence, show } from "./money.js";
-import { labelOf, isName } from "./names.js";
-import { symbol } from "./network.js";
+import { focusInvalid, forgiveEdits, offerAccounts, submits, whenTyped } from "./forms.js";
+import { sentence, show, unitsToExact } from "./money.js";
+import { isName, labelOf, learnTexts } from "./names.js";
+import { everything, symbol } from "./network.js";
 import { readPayments, writePayments } from "./payments.js";
 import { checkPayout, showPayout } from "./payout-preview.js";
-import { showStates } from "./payouts.js";
+import { showStates, totalOf } from "./payouts.js";
 import { readText } from "./textfile.js";
 
 /** What the browser keeps for a tab has room for this, whatever else is kept. */
@@ -16,40 +20,78 @@ const MAX_CHARACTERS = 2 * 1024 * 1024;
 const MAX_LINES = 10_000;
 const UNFINISHED = "rensa.unfinished-payout.";
 
-export async function payoutView(id) {
+/** Titles above the heading line of a table are short. */
+const MAX_TITLE_CHARACTERS = 1000;
+
+/** @param issued the symbol of an asset, if the reader came to issue it */
+export async function payoutView(id, issued) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-payout");
   const wallet = await get(path);
   if (wallet.watchOnly) {
     throw new Error(say("watchCannotSend"));
   }
-  const form = { id, path, parts, name: freshName() };
+  const form = { path, parts, deliver: deliveryFor(parts, id, path) };
   setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
-  parts.accountField.hidden = wallet.accounts.length < 2;
-  parts.account.append(
-    ...wallet.accounts.map((account) => new Option(account.label ?? say("accountNumber", account.index), account.index)),
-  );
+  offerAccounts(parts, wallet);
   parts.file.addEventListener("change", () => {
     parts.encoding.value = "";
     parts.encodingField.hidden = true;
     readFile(form);
   });
   parts.encoding.addEventListener("change", () => readFile(form));
-  parts.text.addEventListener("input", () => preview(form));
-  parts.form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    once(parts.review, () => review(form));
-  });
-  parts.askAgain.addEventListener("click", () => once(parts.askAgain, () => deliver(form, unfinished(id))));
-  showUnfinished(form);
-  parts.account.addEventListener("change", () => preview(form));
+  whenTyped(parts.text, () => preview(form));
+  forgiveEdits(parts.form);
+  submits(parts.form, parts.error, () => review(form));
+  for (const choice of [parts.account, parts.what]) {
+    choice.addEventListener("change", () => choose(form));
+  }
   const refresh = async () => {
-    [form.wallet, form.fees] = await Promise.all([get(path), loadFees(), showEarlier(parts, path)]);
+    [form.wallet, form.fees, form.holdings] = await Promise.all([get(path), loadFees(), loadHoldings(path), showEarlier(parts, path)]);
     parts.review.disabled = !form.fees;
   };
   await refresh();
+  await offerChoices(form, issued);
   return { root: parts.root, refresh };
+}
+
+/** The wallet can pay coins, send the assets that it holds, and issue its own. */
+async function offerChoices(form, issued) {
+  const { parts, wallet, holdings } = form;
+  const assets = issued ? [await loadAsset(issued)] : (await loadAssets()).assets;
+  const held = new Map(holdings.filter((holding) => maySend(holding, assets)).map((holding) => [holding.asset, holding]));
+  const own = assets.filter((asset) => asset.issuerWalletId === wallet.id);
+  form.choices = [
+    { symbol: symbol() },
+    ...own.map((asset) => ({ ...asset.definition, kind: "issue", asset })),
+    ...Array.from(held.values(), (holding) => ({ symbol: holding.symbol, decimals: holding.decimals, kind: "transfer" })),
+  ];
+  parts.what.append(...form.choices.map((choice) => new Option(say(choice.asset ? "issueAsset" : "sendAsset", choice.symbol))));
+  parts.whatField.hidden = form.choices.length < 2;
+  parts.what.selectedIndex = issued && own.length > 0 ? 1 : 0;
+  choose(form);
+}
+
+function chosen({ choices, parts }) {
+  return choices[parts.what.selectedIndex];
+}
+
+function choose(form) {
+  const { parts } = form;
+  const { kind, asset } = chosen(form);
+  parts.expiryField.hidden = !asset;
+  parts.feeRow.hidden = parts.totalRow.hidden = Boolean(kind);
+  setText(parts.textHint, say(kind ? "payoutAssetHint" : "payoutTextHint"));
+  parts.text.placeholder = say(kind ? "payoutAssetExample" : "payoutExample");
+  parts.account.disabled = Boolean(asset);
+  if (asset) {
+    parts.account.value = asset.issuerAccount;
+    offerLastDay(parts, asset);
+  }
+  if (parts.text.value) {
+    preview(form).catch((failure) => explain(parts.error, failure));
+  }
 }
 
 /** Takes over the chosen file's text. Where its encoding is not certain, the reader chooses one and sees the memos. */
@@ -65,7 +107,7 @@ async function readFile(form) {
       throw new Unclear("payoutTooLong");
     }
     parts.text.value = await readText(file, parts.encoding.value);
-    preview(form);
+    await preview(form);
   } catch (failure) {
     parts.preview.hidden = true;
     if (!(failure instanceof Unclear)) {
@@ -78,30 +120,49 @@ async function readFile(form) {
 }
 
 /** Shows the preview and its problems. Returns the payout if it can be paid. */
-function preview({ parts, wallet, fees }) {
-  const payments = read(parts.text.value);
-  parts.preview.hidden = typeof payments === "string";
-  if (parts.preview.hidden) {
+async function preview(form) {
+  const { parts } = form;
+  const [text, choice] = [parts.text.value, chosen(form)];
+  // A line above the heading that names a wallet must not be skipped as a title.
+  await learnTexts(text.slice(0, MAX_TITLE_CHARACTERS).split(/[,;|\t\r\n"]/));
+  const payments = read(text, choice);
+  const isTable = typeof payments !== "string";
+  await learnTexts(isTable ? payments.map(({ recipient }) => recipient) : []);
+  if (text !== parts.text.value || choice !== chosen(form)) {
+    return null;
+  }
+  parts.preview.hidden = !isTable;
+  if (!isTable) {
     setText(parts.error, payments);
     return null;
   }
-  const payout = checkPayout(payments, fees);
-  showPayout(parts, payout);
-  const problem = problemOf(payout, wallet.accounts[parts.account.selectedIndex]);
+  const payout = checkPayout(payments, choice.kind ? null : form.fees);
+  showPayout(parts, payout, choice.symbol);
+  const problem = problemOf(payout, choice, availableOf(form, choice));
   setText(parts.error, problem);
   return problem ? null : payout;
 }
 
-function problemOf({ wrong, amounts, fees }, { pendingBalance }) {
+/** Undefined if it is unknown, or if the payout issues. */
+function availableOf({ parts, wallet, holdings }, choice) {
+  const { index, pendingBalance } = wallet.accounts[parts.account.selectedIndex];
+  if (choice.kind === "transfer") {
+    const holding = holdings.find((each) => each.account === index && each.symbol === choice.symbol);
+    return unitsToExact(holding?.available ?? 0, choice.decimals);
+  }
+  return choice.kind ? undefined : pendingBalance;
+}
+
+function problemOf({ wrong, amounts, fees }, choice, available) {
   if (wrong.length > 0) {
     return say("payoutProblems", wrong.length.toLocaleString("en"));
   }
-  const tooMuch = pendingBalance !== undefined && amounts + fees > BigInt(pendingBalance);
-  return tooMuch ? say("amountTooMuch", sentence(pendingBalance, symbol())) : "";
+  const tooMuch = available !== undefined && amounts + fees > BigInt(available);
+  return tooMuch ? say(choice.kind ? "quantityTooMuch" : "amountTooMuch", sentence(available, choice.symbol)) : "";
 }
 
 /** The payments, or a sentence that says why the text is not a table of payments. */
-function read(text) {
+function read(text, choice) {
   if (!text.trim()) {
     return say("payoutMissing");
   }
@@ -109,7 +170,7 @@ function read(text) {
     return say("payoutTooLong");
   }
   try {
-    const payout = readPayments(text, symbol(), isName);
+    const payout = readPayments(text, choice.symbol, isName, choice.decimals);
     const { length } = payout;
     return length === 0 || length > MAX_LINES ? say(length === 0 ? "payoutNoLines" : "payoutTooLong") : payout;
   } catch (failure) {
@@ -122,39 +183,48 @@ function read(text) {
 
 async function review(form) {
   const { parts } = form;
-  const payout = preview(form);
+  const payout = await preview(form);
   if (!payout) {
     parts.text.focus();
     return;
   }
-  const total = payout.amounts + payout.fees;
-  const count = payout.valid.length.toLocaleString("en");
-  const detail = say("payoutSum", count, sentence(total, symbol()));
-  if (await ask(say("payoutConfirm"), detail, say("payoutPay"))) {
-    const request = { name: form.name, account: parts.account.value, text: writePayments(payout.valid), count };
-    await deliver(form, { ...request, total: total.toString(), places: payout.valid.map(({ line }) => line) });
+  const choice = chosen(form);
+  const expiry = choice.asset ? readLastDay(parts, choice.asset) : {};
+  if (!expiry) {
+    focusInvalid(parts.form);
+    return;
+  }
+  const request = {
+    account: parts.account.value,
+    ...(choice.kind && { asset: choice.symbol, kind: choice.kind, lastDay: expiry.lastDay, expiry: expiry.text }),
+    text: writePayments(payout.valid, choice.decimals),
+    count: payout.valid.length.toLocaleString("en"),
+    total: String(payout.amounts + payout.fees),
+    places: payout.valid.map(({ line }) => line),
+  };
+  const [question, yes] = choice.asset ? ["payoutIssueConfirm", "payoutIssue"] : ["payoutConfirm", "payoutPay"];
+  if (await ask(say(question), sumOf(request), say(yes))) {
+    await form.deliver(request);
   }
 }
 
-/** Sends it under its name. Until an answer comes it is kept, so that even a reload cannot make it two payouts. */
-async function deliver(form, request) {
-  const { parts } = form;
-  sessionStorage.setItem(UNFINISHED + form.id, JSON.stringify(request));
-  try {
-    const answer = await call("POST", `${form.path}/payouts?account=${request.account}`, request.text, {
-      "Content-Type": "text/csv",
-      "Idempotency-Key": request.name,
-    });
-    finish(form);
-    announce(say("payoutAccepted"));
-    location.hash = `#${form.path}/payouts/${encodeURIComponent(answer.id)}`;
-  } catch (failure) {
-    if (!failure.unsure) {
-      finish(form);
-    }
-    showUnfinished(form);
-    explain(failure.unsure ? parts.unfinishedError : parts.error, inLines(failure, request.places));
-  }
+function sumOf({ asset, count, total, expiry }) {
+  const sum = say(asset ? "payoutAssetSum" : "payoutSum", count, sentence(total, asset ?? symbol()));
+  return expiry ? `${sum} · ${say("expiryIs", expiry)}` : sum;
+}
+
+function deliveryFor(parts, id, path) {
+  return deliveryOf(parts, UNFINISHED + id, {
+    send: ({ account, asset, kind, lastDay, text, places }, headers) =>
+      call("POST", `${path}/payouts${query({ account, asset, kind, lastDay })}`, text, { "Content-Type": "text/csv", ...headers }).catch(
+        (failure) => Promise.reject(inLines(failure, places)),
+      ),
+    describe: (request) => setText(parts.unfinishedSum, sumOf(request)),
+    done: (answer) => {
+      announce(say("payoutAccepted"));
+      location.hash = `#${path}/payouts/${encodeURIComponent(answer.id)}`;
+    },
+  });
 }
 
 /** People look for a wrong line where it stands in their own text; each gets a line of its own. */
@@ -168,34 +238,13 @@ function inLines(failure, places) {
   return failure;
 }
 
-function finish(form) {
-  sessionStorage.removeItem(UNFINISHED + form.id);
-  form.name = freshName();
-}
-
-function unfinished(id) {
-  const kept = sessionStorage.getItem(UNFINISHED + id);
-  return kept && JSON.parse(kept);
-}
-
-/** While a payout is left without an answer, no other is offered. */
-function showUnfinished(form) {
-  const { parts } = form;
-  const request = unfinished(form.id);
-  parts.unfinished.hidden = !request;
-  parts.form.hidden = Boolean(request);
-  if (request) {
-    setText(parts.unfinishedSum, say("payoutSum", request.count, sentence(request.total, symbol())));
-  }
-}
-
 async function showEarlier(parts, path) {
-  const { payouts } = await get(`${path}/payouts`);
+  const { payouts } = await get(`${path}/payouts${query({ asset: everything() })}`);
   parts.empty.hidden = payouts.length > 0;
   fillList(parts.earlier, payouts, (payout) => payout.id, () => copy("item-payout"), (item, payout) => {
     item.link.href = `#${path}/payouts/${encodeURIComponent(payout.id)}`;
     setText(item.link, say("payoutLines", payout.lines.toLocaleString("en")));
-    show(item.total, payout.total, symbol());
+    show(item.total, ...totalOf(payout));
     setTime(item.time, payout.createdAtMillis);
     showStates(item.states, payout.states);
   });

@@ -2,10 +2,10 @@
 import { explainReason, get } from "./api.js";
 import { copy, fillList, once, say, setOptional, setText, setTime } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
-import { show } from "./money.js";
-import { labelOf, showParty } from "./names.js";
+import { exact, show } from "./money.js";
+import { labelOf, learnNames, showParty } from "./names.js";
 import { symbol } from "./network.js";
-import { showState, stateColour, stateName } from "./states.js";
+import { isOpen, isUnpaid, showState, stateColour, stateName } from "./states.js";
 
 const PAGE = 100;
 const MOST_AT_ONCE = 1000;
@@ -32,30 +32,59 @@ async function showReport(parts, path, most) {
   const lines = [];
   let page;
   do {
-    const limit = Math.min(most - lines.length, MOST_AT_ONCE);
-    page = await get(`${path}?from=${lines.length}&limit=${limit}`);
-    lines.push(...page.transfers);
+    page = await get(`${path}?from=${page?.next ?? 0}&limit=${Math.min(most - lines.length, MOST_AT_ONCE)}`);
+    lines.push(...page.transfers.flatMap(linesOf));
   } while (page.next !== undefined && lines.length < most);
-  show(parts.total, page.payout.total, symbol());
+  await learnNames(lines.slice(0, most).map((line) => line.recipient));
+  setText(parts.totalLabel, say(page.payout.asset ? "total" : "payoutTotal"));
+  show(parts.total, ...totalOf(page.payout));
   setTime(parts.time, page.payout.createdAtMillis, false);
   setOptional(parts.former, page.payout.formerChain ? say("formerChainHelp") : "");
   showStates(parts.states, page.payout.states);
-  parts.more.hidden = page.next === undefined;
-  const numbered = lines.map((transfer, at) => ({ transfer, number: at + 1 }));
-  fillList(parts.lines, numbered, (line) => line.number, () => copy("item-report-line"), fillLine);
+  parts.more.hidden = page.next === undefined && lines.length <= most;
+  fillList(parts.lines, [...lines.slice(0, most).entries()], ([at]) => at, () => copy("item-report-line"), fillLine);
 }
 
-function fillLine(item, { transfer, number }) {
-  setText(item.number, `${number}.`);
+/** A transfer of coins is one line, and a transfer of an asset holds up to 100. */
+function linesOf(transfer) {
+  if (transfer.kind !== "assets") {
+    return [{ transfer, recipient: transfer.recipient, amount: transfer.amount, symbol: symbol(), memo: transfer.memo }];
+  }
+  const moving = transfer.operations.filter(({ quantity }) => quantity !== undefined);
+  return moving.map((operation) => ({ ...operation, transfer, amount: exact(operation.quantity) }));
+}
+
+/** The total of a payout and its symbol. That of coins includes the fees. */
+export function totalOf(payout) {
+  return payout.asset ? [exact(payout.quantity), payout.symbol] : [BigInt(payout.total), symbol()];
+}
+
+function fillLine(item, [at, line]) {
+  const { transfer } = line;
+  setText(item.number, `${at + 1}.`);
   item.link.href = `#/transfers/${encodeURIComponent(transfer.id)}`;
-  showParty(item.to, transfer.recipient);
+  showParty(item.to, line.recipient);
   linkTransfer(item.explorer, transfer);
-  show(item.amount, transfer.amount, symbol());
+  show(item.amount, line.amount, line.symbol);
   showState(item.state, transfer);
+  setOptional(item.memo, line.memo);
   item.reason.hidden = !transfer.reasonCode;
   if (transfer.reasonCode) {
     explainReason(item.reason, transfer.reasonCode, transfer.reason);
   }
+}
+
+/** One chip for a whole payout: how many lines were not paid, how far it is, or that all are final. */
+export function showPayoutState(chip, { states, lines, formerChain }) {
+  const count = (counts) => Object.entries(states).reduce((sum, [state, number]) => sum + (counts(state) ? number : 0), 0);
+  const [open, unpaid] = [count((state) => isOpen({ state })), count(isUnpaid)];
+  if (open === 0 && unpaid === 0) {
+    showState(chip, { state: "final", formerChain });
+    return;
+  }
+  const progress = [states.final ?? 0, lines].map((number) => number.toLocaleString("en"));
+  setText(chip, unpaid > 0 ? say("payoutUnpaid", unpaid.toLocaleString("en")) : say("payoutProgress", ...progress));
+  chip.className = `chip ${unpaid > 0 ? "bad" : "warn"}`;
 }
 
 /** A chip for each state with how many lines are in it. */

@@ -1,6 +1,7 @@
 // A wallet's addresses to be paid at, to be read, copied or scanned.
 import { get } from "./api.js";
 import { copy, copyText, say, setOptional, setText, setWhole } from "./dom.js";
+import { offerAccounts } from "./forms.js";
 import { incomingOf } from "./incoming.js";
 import { sentence, show } from "./money.js";
 import { labelOf } from "./names.js";
@@ -14,10 +15,7 @@ export async function receiveView(id) {
   const account = () => wallet.accounts[parts.account.selectedIndex];
   setText(parts.wallet, labelOf(wallet));
   parts.back.href = `#${path}`;
-  parts.accountField.hidden = wallet.accounts.length < 2;
-  parts.account.append(
-    ...wallet.accounts.map((each) => new Option(each.label ?? say("accountNumber", each.index), each.index)),
-  );
+  offerAccounts(parts, wallet);
   const showAccount = () => {
     const { address } = account();
     parts.qr.src = addressOf(`/accounts/${encodeURIComponent(address)}/qr.svg`);
@@ -43,7 +41,6 @@ export async function receiveView(id) {
 
 function showBalance(parts, account) {
   if (account.balance === undefined) {
-    delete parts.balance.dataset.shown;
     setText(parts.balance, say("unknownBalance"));
   } else {
     show(parts.balance, account.balance, symbol());

@@ -1,11 +1,12 @@
 // One payment that came in: from whom, in which block, and how sure it is.
 import { get } from "./api.js";
+import { fillOperations, sumsOf } from "./asset/operations.js";
 import { copy, say, setOptional, setText, timeText } from "./dom.js";
 import { linkReceived } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
 import { incomingOf } from "./incoming.js";
-import { show } from "./money.js";
-import { labelOf } from "./names.js";
+import { show, showAll } from "./money.js";
+import { labelOf, learnNames } from "./names.js";
 import { status, symbol } from "./network.js";
 import { confirmationsText, showReceivedState } from "./states.js";
 
@@ -21,6 +22,7 @@ export async function receivedView(walletId, id) {
     const incoming = payment?.block ? [] : (await loadIncoming()).payments;
     const pending = incoming.find((each) => each.id === id);
     payment = await load(path, id, pending, payment);
+    await learnNames(payment);
     showPayment(parts, payment, wallet);
   };
   await refresh();
@@ -50,7 +52,13 @@ async function load(path, id, pending, before) {
 function showPayment(parts, payment, wallet) {
   linkReceived(parts.explorer, payment);
   showReceivedState(parts.state, payment);
-  show(parts.amount, payment.amount, symbol(), "+");
+  if (payment.kind === "assets") {
+    setText(parts.title, say(sumsOf(payment.operations, payment).some(({ plus }) => plus) ? "received" : "assetRequest"));
+    showAll(parts.amount, sumsOf(payment.operations, payment));
+    fillOperations(parts.operations, payment.operations, { received: payment, memo: payment.memo });
+  } else {
+    show(parts.amount, payment.amount, symbol(), "+");
+  }
   const gone = payment.formerChain || payment.state === "orphaned";
   parts.help.className = `notice ${gone ? "bad" : "warn"}`;
   setOptional(parts.help, helpOf(payment));
@@ -90,8 +98,8 @@ function facts(payment, wallet) {
     all.push([say("inBlock"), (element) => fillBlock(element, payment)]);
     all.push([say("blockTime"), text(timeText(payment.atMillis))]);
   }
-  if (payment.kind === "payment") {
-    all.push([say("transactionId"), (element) => fillCode(element, payment.id)]);
+  if (payment.kind !== "reward") {
+    all.push([say("transactionId"), (element) => fillCode(element, payment.transactionId ?? payment.id)]);
   }
   return all;
 }

@@ -1,63 +1,60 @@
 // A wallet's names, accounts and limits.
-import { call, explain, get, post } from "./api.js";
-import { announce, ask, copy, fillList, once, say, setShort, setText } from "./dom.js";
+import { call, get, post, query } from "./api.js";
+import { LIMITS, assetLimitsOf } from "./asset/limits.js";
+import { announce, ask, copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
+import { clicks, submits } from "./forms.js";
 import { amountProblem, coins, parseCoins } from "./money.js";
-import { labelOf, nameOf, resolve } from "./names.js";
-import { status } from "./network.js";
-
-const LIMITS = ["maxTransfer", "maxDay", "approvalAbove"];
+import { getNamed, labelOf, learnNames, learnTexts, nameOf, resolve } from "./names.js";
+import { hasAssets, status } from "./network.js";
 
 export async function settingsView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-settings");
-  const [wallet, policy] = await Promise.all([get(path), get(`${path}/policy`)]);
+  const [wallet, policy] = await Promise.all([get(path), getNamed(`${path}/policy`)]);
   parts.back.href = `#${path}`;
   showWallet(parts, wallet, path);
-  showPolicy(parts, policy);
   parts.label.value = wallet.label;
   parts.add.hidden = wallet.watchOnly;
   parts.policy.hidden = wallet.watchOnly;
-  submits(parts.rename, parts.renameError, async () => {
+  saves(parts.rename, parts.renameError, async () => {
     const renamed = await call("PATCH", path, JSON.stringify({ label: parts.label.value.trim() }));
     setText(parts.wallet, renamed.label);
   });
-  parts.noApprover.hidden = await hasOtherApprover();
+  setOptional(parts.reference, wallet.reference && say("referenceIs", wallet.reference));
+  await offerPolicy(parts, path, policy);
+  clicks(parts.add, parts.accountsError, async () => {
+    await post(`${path}/accounts`);
+    showWallet(parts, await get(path), path);
+    announce(say("accountAdded"));
+  });
+  clicks(parts.search, parts.accountsError, async () => {
+    await post("/received/search");
+    announce(say("searchBegun"));
+  });
+  return { root: parts.root };
+}
+
+async function offerPolicy(parts, path, first) {
+  let policy = first;
+  parts.noApprover.hidden = status().limited || (await hasOtherApprover());
   // Without API keys all callers are one person. An existing limit can still be removed.
   parts.approvalAbove.disabled = status().access === "loopback" && policy.approvalAbove === undefined;
-  let limited = policy.recipients.length > 0;
-  submits(parts.policy, parts.policyError, async () => {
+  parts.assetLimit = await assetLimitsOf(parts, path);
+  showPolicy(parts, policy);
+  saves(parts.policy, parts.policyError, async () => {
+    await learnTexts(parts.recipients.value.split("\n"));
     const wanted = policyOf(parts);
-    const opens = limited && !parts.recipients.value.trim();
-    if (opens && !(await ask(say("policyOpenAsk"), say("policyOpenHelp"), say("policyOpen")))) {
+    const opens = policy.recipients.length > 0 && !parts.recipients.value.trim();
+    const unlimited = policy.assets?.length > 0 && wanted === '{"assets":[]}';
+    const help = unlimited ? "policyUnlimitedHelp" : "policyOpenHelp";
+    if ((opens || unlimited) && !(await ask(say("policyOpenAsk"), say(help), say("policyOpen")))) {
       return false;
     }
-    const set = await call("PUT", `${path}/policy`, wanted);
-    limited = set.recipients.length > 0;
-    showPolicy(parts, set);
+    policy = await call("PUT", `${path}/policy${query({ unlimited: unlimited || undefined })}`, wanted);
+    await learnNames(policy);
+    showPolicy(parts, policy);
     return true;
   });
-  parts.add.addEventListener("click", () =>
-    once(parts.add, async () => {
-      try {
-        await post(`${path}/accounts`);
-        showWallet(parts, await get(path), path);
-        announce(say("accountAdded"));
-      } catch (failure) {
-        explain(parts.accountsError, failure);
-      }
-    }),
-  );
-  parts.search.addEventListener("click", () =>
-    once(parts.search, async () => {
-      try {
-        await post("/received/search");
-        announce(say("searchBegun"));
-      } catch (failure) {
-        explain(parts.accountsError, failure);
-      }
-    }),
-  );
-  return { root: parts.root };
 }
 
 /** Only administrators can list keys. Other callers cannot change limits, so they need no warning. */
@@ -68,19 +65,11 @@ async function hasOtherApprover() {
 }
 
 /** Does the work of a form when it is sent, and says so; false as its result means that the reader changed their mind. */
-function submits(form, error, work) {
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    once(form.querySelector("button"), async () => {
-      error.replaceChildren();
-      try {
-        if ((await work()) !== false) {
-          announce(say("saved"));
-        }
-      } catch (failure) {
-        explain(error, failure);
-      }
-    });
+function saves(form, error, work) {
+  submits(form, error, async () => {
+    if ((await work()) !== false) {
+      announce(say("saved"));
+    }
   });
 }
 
@@ -92,7 +81,7 @@ function showWallet(parts, wallet, path) {
     item.label.setAttribute("aria-label", name);
     item.label.placeholder = name;
     item.label.value = account.label ?? "";
-    submits(item.root.querySelector("form"), parts.accountsError, () =>
+    saves(item.root.querySelector("form"), parts.accountsError, () =>
       call("PATCH", `${path}/accounts/${account.index}`, JSON.stringify({ label: item.label.value.trim() })),
     );
     return item;
@@ -106,6 +95,7 @@ function showPolicy(parts, policy) {
   for (const limit of LIMITS) {
     parts[limit].value = policy[limit] === undefined ? "" : coins(policy[limit]);
   }
+  parts.assetLimit.show(policy.assets ?? []);
   parts.recipients.value = (policy.recipients ?? []).join("\n");
   setText(parts.recipientNames, (policy.recipients ?? []).map(nameOf).filter(Boolean).join(" · "));
 }
@@ -129,6 +119,9 @@ function policyOf(parts) {
     .filter(Boolean);
   if (recipients.length > 0) {
     fields.push(`"recipients":${JSON.stringify(recipients)}`);
+  }
+  if (hasAssets()) {
+    fields.push(`"assets":${JSON.stringify(parts.assetLimit.read())}`);
   }
   return `{${fields.join()}}`;
 }

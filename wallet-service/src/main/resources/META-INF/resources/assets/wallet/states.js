@@ -69,6 +69,16 @@ export function confirmationsText({ confirmations }) {
   return confirmations < needed ? say("confirmationsOf", confirmations, needed) : confirmations.toLocaleString("en");
 }
 
+/** Whether a block holds it. */
+export function isDone({ state }) {
+  return ["mined", "final"].includes(state);
+}
+
+/** Whether a transfer in this state ended without effect. */
+export function isUnpaid(state) {
+  return ["failed", "replaced", "expired"].includes(state);
+}
+
 /** Whether anything may still become of it. */
 export function isOpen(transfer) {
   return ["requested", "reserved", "signed", "submitted", "mined"].includes(transfer.state);

@@ -1,12 +1,14 @@
 // One payment: how far it is, what it is, and the log that tells how it came there.
-import { call, explain, explainReason, get, post } from "./api.js";
+import { call, explain, explainReason, get, post, saveAnswer } from "./api.js";
+import { asRequested, fillOperations, sizesOf } from "./asset/operations.js";
 import { announce, ask, clockText, copy, fillList, once, say, setText, setTime, timeText } from "./dom.js";
 import { linkTransfer } from "./explorer.js";
 import { fillAddress, fillBlock, fillCode, fillFacts } from "./facts.js";
-import { amountProblem, parseCoins, sentence, show } from "./money.js";
-import { labelOf } from "./names.js";
-import { symbol } from "./network.js";
-import { confirmationsText, isOpen, showState, stateName } from "./states.js";
+import { clicks } from "./forms.js";
+import { amountProblem, parseCoins, sentence, show, showAll } from "./money.js";
+import { getNamed, labelOf } from "./names.js";
+import { hasAssets, symbol } from "./network.js";
+import { confirmationsText, isDone, isOpen, isUnpaid, showState, stateName } from "./states.js";
 
 const STEPS = ["requested", "reserved", "signed", "submitted", "mined", "final"];
 const STEP_NAMES = ["stepRequested", "stepReserved", "stepSigned", "stepSubmitted", "stepMined", "stepFinal"];
@@ -18,14 +20,13 @@ const EXPLANATIONS = {
   mined: "eventMined",
   final: "eventFinal",
 };
-const ENDED = ["failed", "replaced", "expired"];
 
 export async function transferView(id) {
   const parts = copy("view-transfer");
   let transfer;
   let wallet;
   const refresh = async () => {
-    transfer = await get(`/transfers/${encodeURIComponent(id)}`);
+    transfer = await getNamed(`/transfers/${encodeURIComponent(id)}`);
     showTransfer(parts, transfer);
   };
   await refresh();
@@ -34,12 +35,22 @@ export async function transferView(id) {
   parts.back.href = `#/wallets/${encodeURIComponent(transfer.walletId)}`;
   parts.raise.addEventListener("click", () => raiseFee(transfer, refresh));
   parts.cancel.addEventListener("click", () => once(parts.cancel, () => cancel(parts, transfer, refresh)));
+  clicks(parts.receipt, parts.error, () => saveAnswer(`/transfers/${encodeURIComponent(id)}/receipt`, `receipt-${id}.json`));
   return { root: parts.root, refresh, poll: refresh };
 }
 
 function showTransfer(parts, transfer) {
   showState(parts.state, transfer);
-  show(parts.amount, transfer.amount, symbol());
+  if (transfer.kind === "assets") {
+    const pays = transfer.operations.some(({ kind }) => ["transfer", "redeem"].includes(kind));
+    setText(parts.title, say(pays ? "transfer" : "assetRequest"));
+    showAll(parts.amount, sizesOf(transfer.operations));
+    const done = isDone(transfer) ? transfer.operations : asRequested(transfer.operations);
+    fillOperations(parts.operations, [...done, ...asRequested(transfer.leftOut ?? [])], { memo: transfer.memo });
+  } else {
+    show(parts.amount, transfer.amount, symbol());
+  }
+  parts.receipt.hidden = !hasAssets() || transfer.state !== "final" || transfer.formerChain;
   showSteps(parts, transfer);
   linkTransfer(parts.explorer, transfer);
   parts.reason.hidden = !transfer.reasonCode && !transfer.formerChain;
@@ -48,10 +59,10 @@ function showTransfer(parts, transfer) {
     setText(parts.reason, say("formerChainHelp"));
   }
   if (transfer.reasonCode) {
-    parts.reason.className = `notice ${ENDED.includes(transfer.state) ? "bad" : "warn"}`;
+    parts.reason.className = `notice ${isUnpaid(transfer.state) ? "bad" : "warn"}`;
     explainReason(parts.reason, transfer.reasonCode, transfer.reason);
   }
-  const mayChange = isOpen(transfer) && transfer.state !== "mined" && transfer.kind === "payment" && !transfer.cancelling;
+  const mayChange = isOpen(transfer) && transfer.state !== "mined" && transfer.kind !== "mend" && !transfer.cancelling;
   parts.actions.hidden = !mayChange;
   parts.raise.hidden = transfer.transactionId === undefined;
   fillFacts(parts.facts, facts(transfer));
@@ -76,7 +87,7 @@ function explanationOf(event, before) {
 
 /** The way from request to final, as far as the last time through it: a reorganisation goes back. */
 function showSteps(parts, transfer) {
-  const ended = ENDED.includes(transfer.state);
+  const ended = isUnpaid(transfer.state);
   parts.steps.hidden = ended;
   const reached = STEPS.indexOf(transfer.state);
   const times = new Map(transfer.history.map((event) => [event.state, event.atMillis]));
@@ -97,7 +108,7 @@ function facts(transfer) {
   const text = (value) => (element) => setText(element, String(value));
   const address = (value) => (element) => fillAddress(element, value);
   const all = [
-    [say("to"), address(transfer.recipient)],
+    ...(transfer.kind === "assets" ? [] : [[say("to"), address(transfer.recipient)]]),
     [say("from"), address(transfer.sender)],
     [say("fee"), text(sentence(transfer.offeredFee ?? transfer.fee, symbol()))],
   ];
@@ -116,7 +127,11 @@ function facts(transfer) {
   if (transfer.nonce !== undefined) {
     all.push([say("nonce"), text(transfer.nonce)]);
   }
-  all.push([say("validUntil"), text(Number(transfer.validUntil) === 0 ? say("always") : transfer.validUntil)]);
+  if (transfer.kind !== "assets") {
+    all.push([say("validUntil"), text(Number(transfer.validUntil) === 0 ? say("always") : transfer.validUntil)]);
+  } else if (transfer.validUntilMillis) {
+    all.push([say("deadline"), text(timeText(transfer.validUntilMillis))]);
+  }
   all.push([say("asked"), text(timeText(transfer.createdAtMillis))]);
   return all;
 }

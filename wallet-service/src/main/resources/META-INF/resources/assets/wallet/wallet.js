@@ -1,29 +1,36 @@
 // One wallet: balance, ways to pay and to be paid, and what came in and went out.
 import { get } from "./api.js";
-import { copy, fillList, say, setOptional, setShort, setText, setTime } from "./dom.js";
+import { loadWaiting } from "./approvals.js";
+import { choicesOf, loadAssets, loadHoldingList } from "./asset/catalog.js";
+import { showHoldings } from "./asset/holdings.js";
+import { asRequested, showSummary } from "./asset/operations.js";
+import { copy, fillList, setOptional, setShort, setText, setTime } from "./dom.js";
 import { linkToExplorer } from "./explorer.js";
 import { offerFaucet } from "./faucet.js";
+import { accountName } from "./forms.js";
 import { historyOf } from "./history.js";
 import { requested, show } from "./money.js";
-import { FAUCET, labelOf, showParty } from "./names.js";
+import { FAUCET, labelOf, learnNames, showParty } from "./names.js";
 import { status, symbol } from "./network.js";
 import { showState } from "./states.js";
-import { kindOf, showBalance } from "./wallets.js";
+import { hasOnlyAssets, kindOf, showBalance } from "./wallets.js";
 
 export async function walletView(id) {
   const path = `/wallets/${encodeURIComponent(id)}`;
   const parts = copy("view-wallet");
+  const load = () => Promise.all([get(path), loadHoldingList(path), loadAssets(), showWaiting(parts, id)]);
+  const [wallet, holdings, { assets }] = await load();
+  offerAssets(parts, holdings.assets, assets);
+  showWallet(parts, wallet, holdings, assets);
   const history = historyOf(parts, path);
+  await history.refresh();
   const refresh = async () => {
-    const [wallet] = await Promise.all([get(path), history.refresh(), showWaiting(parts, id)]);
-    showWallet(parts, wallet);
-    return wallet;
+    const [[now, held, page]] = await Promise.all([load(), history.refresh()]);
+    showWallet(parts, now, held, page.assets);
   };
-  const wallet = await refresh();
-  for (const page of ["send", "receive", "payouts", "settings"]) {
-    parts[page].href = `#/wallets/${encodeURIComponent(id)}/${page}`;
+  for (const page of ["send", "receive", "payouts", "settings", "statement"]) {
+    parts[page].href = `#${path}/${page}`;
   }
-  parts.send.hidden = wallet.watchOnly;
   parts.payouts.hidden = wallet.watchOnly;
   offerFaucet(parts.faucet, parts.trouble, () => wallet);
   setShort(parts.address, wallet.address);
@@ -31,13 +38,27 @@ export async function walletView(id) {
   return { root: parts.root, refresh, poll: history.poll };
 }
 
-function showWallet(parts, wallet) {
+function offerAssets(parts, holdings, assets) {
+  const select = parts.search.elements.asset;
+  const choices = choicesOf(holdings, assets);
+  select.append(new Option(symbol(), "coin"), ...choices);
+  select.closest(".field").hidden = choices.length === 0;
+}
+
+function showWallet(parts, wallet, { assets: holdings, complete }, assets) {
+  parts.incomplete.hidden = complete;
   setText(parts.label, labelOf(wallet));
   setOptional(parts.kind, kindOf(wallet));
+  setOptional(parts.reference, wallet.reference);
   showBalance(parts, wallet);
+  showHoldings(parts, wallet, holdings, assets);
+  const isCard = hasOnlyAssets(wallet, holdings);
+  parts.root.classList.toggle("only-assets", isCard);
+  parts.balance.hidden = isCard;
+  parts.send.hidden = wallet.watchOnly || isCard;
   parts.faucet.hidden = !status().faucetAddress || wallet.id === FAUCET;
   // The first step for an empty wallet is to get coins.
-  const needsCoins = !parts.faucet.hidden && wallet.balance === 0;
+  const needsCoins = !parts.faucet.hidden && wallet.balance === 0 && !isCard;
   parts.faucet.classList.toggle("secondary", !needsCoins);
   parts.send.classList.toggle("secondary", needsCoins);
   parts.accountsSection.hidden = wallet.accounts.length < 2;
@@ -47,7 +68,7 @@ function showWallet(parts, wallet) {
 }
 
 function fillAccount(parts, account) {
-  setText(parts.label, account.label ?? say("accountNumber", account.index));
+  setText(parts.label, accountName(account));
   setShort(parts.address, account.address);
   if (account.balance === undefined) {
     setText(parts.balance, "");
@@ -57,13 +78,17 @@ function fillAccount(parts, account) {
 }
 
 async function showWaiting(parts, id) {
-  const { approvals } = await get("/approvals?state=awaiting-approval");
-  const waiting = approvals.filter((approval) => approval.walletId === id);
+  const waiting = (await loadWaiting()).filter((approval) => approval.walletId === id);
+  await learnNames(waiting);
   parts.waitingSection.hidden = waiting.length === 0;
   fillList(parts.waiting, waiting, (approval) => approval.id, () => copy("item-transfer"), (item, approval) => {
     item.link.href = "#/approvals";
-    showParty(item.to, approval.transfer.recipient, "toWhom");
-    show(item.amount, requested(approval.transfer), symbol());
+    if (approval.operations) {
+      showSummary(item, asRequested(approval.operations));
+    } else {
+      showParty(item.to, approval.transfer.recipient, "toWhom");
+      show(item.amount, requested(approval.transfer), symbol());
+    }
     showState(item.state, { state: approval.state });
     setTime(item.time, approval.createdAtMillis);
     setOptional(item.memo, approval.transfer.memo);

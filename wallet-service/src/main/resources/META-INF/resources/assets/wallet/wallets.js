@@ -1,13 +1,19 @@
 // All wallets with their balances, and the nodes that the balances come from.
-import { get, post } from "./api.js";
+import { get, post, query } from "./api.js";
+import { loadHoldings } from "./asset/catalog.js";
 import { copy, fillList, say, setOptional, setShort, setText } from "./dom.js";
 import { offerFaucet } from "./faucet.js";
-import { sentence, show } from "./money.js";
-import { FAUCET, loadNames } from "./names.js";
+import { clicks, whenTyped } from "./forms.js";
+import { exact, sentence, show, showAll } from "./money.js";
+import { FAUCET } from "./names.js";
 import { status, symbol } from "./network.js";
 
 /** Balances are asked for one wallet at a time: a page of so many is quick to answer and to read. */
 const PAGE = 24;
+
+/** With this many wallets the search appears. */
+const MANY = 7;
+const MAX_AMOUNTS = 3;
 
 const NODE_STATES = {
   "in-use": "nodeUsable",
@@ -20,13 +26,17 @@ const NODE_STATES = {
 
 export async function walletsView() {
   const parts = copy("view-wallets");
-  let pages = 1;
-  const refresh = () => showWallets(parts, pages);
+  // The cursors of the pages up to the shown one.
+  const place = { q: "", cursors: [] };
+  const refresh = () => showWallets(parts, place);
+  const turn = (cursors) => {
+    Object.assign(place, { q: parts.search.value.trim(), cursors });
+    return refresh();
+  };
   offerFaucet(parts.faucet, parts.error, testWallet);
-  parts.more.addEventListener("click", async () => {
-    pages++;
-    await showWallets(parts, pages);
-  });
+  whenTyped(parts.search, () => turn([]));
+  clicks(parts.next, parts.trouble, () => turn([...place.cursors, place.next]));
+  clicks(parts.previous, parts.trouble, () => turn(place.cursors.slice(0, -1)));
   await refresh();
   return { root: parts.root, refresh, poll: () => showNodes(parts) };
 }
@@ -34,29 +44,58 @@ export async function walletsView() {
 /** Test coins have no value, so this wallet is created without the step of writing down its recovery phrase. */
 async function testWallet() {
   const label = say("testWallet");
-  const { wallets } = await loadNames();
-  return wallets.find((wallet) => wallet.label === label && !wallet.watchOnly) ?? post("/wallets", { label });
+  const { wallets } = await get(`/wallets${query({ label })}`);
+  return wallets.find((wallet) => !wallet.watchOnly) ?? post("/wallets", { label });
 }
 
-async function showWallets(parts, pages) {
-  const most = pages * PAGE;
-  const own = (await get(`/wallets?limit=${most + 2}`)).wallets.filter((wallet) => wallet.id !== FAUCET);
-  const balances = await Promise.all(own.slice(0, most).map((wallet) => get(`/wallets/${encodeURIComponent(wallet.id)}`)));
+async function showWallets(parts, place) {
+  const { q, cursors } = place;
+  // One more than a page tells whether another follows, and one more is for the faucet.
+  const { wallets } = await get(`/wallets${query({ q, after: cursors.at(-1), limit: PAGE + 2 })}`);
+  const own = wallets.filter((wallet) => wallet.id !== FAUCET);
+  const shown = await Promise.all(own.slice(0, PAGE).map(withBalances));
+  if (cursors !== place.cursors) {
+    return;
+  }
+  const isAll = !q && cursors.length === 0;
   const hasFaucet = Boolean(status().faucetAddress);
-  parts.root.classList.toggle("first", own.length === 0);
-  parts.more.hidden = own.length <= most;
-  parts.trial.hidden = !hasFaucet;
-  parts.empty.hidden = hasFaucet || own.length > 0;
+  place.next = shown.at(-1)?.id;
+  parts.root.classList.toggle("first", isAll && own.length === 0);
+  parts.search.hidden &&= own.length < MANY;
+  parts.next.hidden = own.length <= PAGE;
+  parts.previous.hidden = cursors.length === 0;
+  parts.noMatches.hidden = isAll || own.length > 0;
+  parts.trial.hidden = !hasFaucet || !isAll;
+  parts.empty.hidden = hasFaucet || !isAll || own.length > 0;
   showNodes(parts);
-  fillList(parts.list, balances, (wallet) => wallet.id, () => copy("item-wallet"), fillWallet);
+  fillList(parts.list, shown, (wallet) => wallet.id, () => copy("item-wallet"), fillWallet);
+}
+
+async function withBalances({ id }) {
+  const path = `/wallets/${encodeURIComponent(id)}`;
+  const [wallet, holdings] = await Promise.all([get(path), loadHoldings(path)]);
+  return { ...wallet, holdings };
 }
 
 function fillWallet(parts, wallet) {
   setText(parts.label, wallet.label);
   parts.label.href = `#/wallets/${encodeURIComponent(wallet.id)}`;
   setOptional(parts.kind, kindOf(wallet));
+  setOptional(parts.reference, wallet.reference);
   setShort(parts.address, wallet.address);
   showBalance(parts, wallet);
+  const amounts = Array.from(Map.groupBy(wallet.holdings, ({ symbol }) => symbol), ([symbol, ofAccounts]) => ({
+    amount: ofAccounts.reduce((sum, { quantity }) => sum + exact(quantity), 0n),
+    symbol,
+    plus: "",
+  }));
+  showAll(parts.holdings, amounts.slice(0, MAX_AMOUNTS));
+  parts.balance.hidden = hasOnlyAssets(wallet, wallet.holdings);
+}
+
+/** Such a wallet is a customer's card, and its balance of no coins would only distract. */
+export function hasOnlyAssets(wallet, holdings) {
+  return holdings.length > 0 && wallet.balance === 0 && wallet.pendingBalance === 0;
 }
 
 /** What kind of wallet it is, if it is a special one. */
@@ -67,7 +106,6 @@ export function kindOf(wallet) {
 /** A wallet's or an account's balance, and what becomes of it when everything is mined. */
 export function showBalance(parts, holder) {
   if (holder.balance === undefined) {
-    delete parts.balance.dataset.shown;
     setText(parts.balance, say("unknownBalance"));
     parts.pending.hidden = true;
     return;

@@ -1,6 +1,9 @@
 // Webhooks, their events, and the results of their deliveries.
 import { call, explain, get, post } from "./api.js";
 import { announce, ask, copy, fillList, once, say, setOptional, setText } from "./dom.js";
+import { titlesOf } from "./names.js";
+import { hasAssets } from "./network.js";
+import { pickWallets } from "./picker.js";
 import { showSecret } from "./secret.js";
 
 /** The choices on the page, and their event types. */
@@ -11,15 +14,24 @@ const CHOICES = {
   typeSentFinal: ["transfer.final"],
   typeSentUnpaid: ["transfer.failed", "transfer.replaced", "transfer.expired"],
   typeSentSteps: ["transfer.requested", "transfer.reserved", "transfer.signed", "transfer.submitted", "transfer.mined"],
+  typeAssetReceived: ["asset-received.final"],
+  typeAssetFinal: ["asset-transfer.final"],
+  typeAssetUnpaid: ["asset-transfer.failed", "asset-transfer.replaced", "asset-transfer.expired"],
+  typeAssetSteps: ["requested", "reserved", "signed", "submitted", "mined"].map((state) => `asset-transfer.${state}`),
 };
-
-const MOST_WALLETS = 1000;
 
 export async function webhooksView() {
   const parts = copy("view-webhooks");
-  const { wallets } = await get(`/wallets?limit=${MOST_WALLETS}`);
-  parts.wallet.append(...wallets.map((wallet) => new Option(wallet.label, wallet.id)));
-  const refresh = async () => showWebhooks(parts, (await get("/webhooks")).webhooks, wallets, refresh);
+  const titleOf = titlesOf();
+  parts.picker = await pickWallets(parts.wallet);
+  parts.assetTypes.hidden = !hasAssets();
+  const refresh = async () => {
+    const { webhooks } = await get("/webhooks");
+    for (const webhook of webhooks) {
+      webhook.wallet = webhook.walletId && (await titleOf(webhook.walletId));
+    }
+    showWebhooks(parts, webhooks, refresh);
+  };
   parts.form.addEventListener("submit", (event) => {
     event.preventDefault();
     once(parts.submit, () => make(parts, refresh));
@@ -28,14 +40,13 @@ export async function webhooksView() {
   return { root: parts.root, refresh, poll: refresh };
 }
 
-function showWebhooks(parts, webhooks, wallets, refresh) {
+function showWebhooks(parts, webhooks, refresh) {
   parts.empty.hidden = webhooks.length > 0;
   const make = (webhook) => makeItem(webhook, parts, refresh);
   fillList(parts.list, webhooks, (webhook) => webhook.id, make, (item, webhook) => {
     setText(item.label, webhook.label);
     setText(item.url, webhook.url);
-    const wallet = wallets.find((each) => each.id === webhook.walletId);
-    setText(item.what, [told(webhook.types), wallet?.label].filter(Boolean).join(" · "));
+    setText(item.what, [told(webhook.types), webhook.wallet].filter(Boolean).join(" · "));
     setText(item.waiting, say("webhookWaiting", webhook.waiting.toLocaleString("en")));
     const { last } = webhook;
     const result = last && (last.result === "delivered" ? say("delivered") : last.result);
@@ -97,6 +108,7 @@ async function make(parts, refresh) {
     return;
   }
   parts.form.reset();
+  parts.picker.clear();
   await showSecret(webhook.secret, "secretHookHelp");
   await refresh();
 }
@@ -111,6 +123,6 @@ function read(parts) {
     missing.focus();
     return !label ? "nameMissing" : !url ? "urlMissing" : "typesMissing";
   }
-  const wallet = parts.wallet.value ? { walletId: parts.wallet.value } : {};
-  return { label, url, types: chosen.flatMap((name) => CHOICES[name]), ...wallet };
+  const [wallet] = parts.picker.chosen();
+  return { label, url, types: chosen.flatMap((name) => CHOICES[name]), walletId: wallet?.id };
 }

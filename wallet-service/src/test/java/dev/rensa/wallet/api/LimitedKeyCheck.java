@@ -23,8 +23,11 @@ final class LimitedKeyCheck {
                 create(client, "/wallets", "{\"label\":\"own\"}").path("id").asText();
         List<String> foreign = new ArrayList<>(List.of("\"faucet\""));
         good.ids().stream().filter(id -> id.matches("[0-9a-f-]{32,36}")).forEach(foreign::add);
-        String address = create(client, "/wallets", "{\"label\":\"other\",\"reference\":\"other-1\"}").path("address").asText();
-        Request names = new Request("GET /names", "GET", "/names?names=own%0Aother%0Aother-1&addresses=" + address, Map.of(), null);
+        String address = create(client, "/wallets", "{\"label\":\"other\",\"reference\":\"other-1\"}")
+                .path("address")
+                .asText();
+        Request names = new Request(
+                "GET /names", "GET", "/names?names=own%0Aother%0Aother-1&addresses=" + address, Map.of(), null);
         for (String role : List.of("spender", "approver")) {
             String key = create(
                             client,
@@ -32,7 +35,8 @@ final class LimitedKeyCheck {
                             "{\"name\":\"till\",\"role\":\"%s\",\"wallets\":[\"%s\"]}".formatted(role, own))
                     .path("secret")
                     .asText();
-            assertThat(JSON.readTree(client.send(names, key).body()).findValuesAsText("id")).containsExactly(own);
+            assertThat(JSON.readTree(client.send(names, key).body()).findValuesAsText("id"))
+                    .containsExactly(own);
             for (Request request : good.served().values()) {
                 GoodRequests.Answer answer = client.send(request, key);
                 if (ScopeGuard.PERMITTED.contains(request.operation())) {

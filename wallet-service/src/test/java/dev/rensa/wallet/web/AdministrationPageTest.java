@@ -69,7 +69,7 @@ class AdministrationPageTest extends PageTestBase {
         try (FakeReceiver receiver = new FakeReceiver()) {
             Page page = open("ja", ColorScheme.DARK, PHONE);
             look(page, "/webhooks", "Webhook", null);
-            page.getByLabel("名前").fill("店のシステム");
+            page.locator("#webhook-label").fill("店のシステム");
             page.getByLabel("URL", new Page.GetByLabelOptions().setExact(true)).fill("https://elsewhere.example/hook");
             button(page, "Webhook を追加").click();
             assertThat(page.getByRole(AriaRole.ALERT)).containsText("運用者に許可されていません");

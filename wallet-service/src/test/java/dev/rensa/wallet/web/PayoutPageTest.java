@@ -74,6 +74,11 @@ class PayoutPageTest extends PageTestBase {
         Assertions.assertThat(WalletSteps.payments(wallet)).hasSize(2);
         link(page, "Payouts").click();
         assertThat(page.locator(".payouts > li")).containsText("2 payments");
+        link(page, "Payroll").click();
+        Locator rows = page.locator("[data-part=history] li");
+        assertThat(rows).hasCount(2);
+        assertThat(rows.filter(new Locator.FilterOptions().setHasText("payout of 2 payments")))
+                .containsText("−3.25 RNS");
     }
 
     @Test
@@ -208,7 +213,7 @@ class PayoutPageTest extends PageTestBase {
         page.goBack();
         assertThat(rows).hasCount(1);
         assertThat(rows.first()).containsText("two tickets");
-        assertThat(rows.first()).containsText("+1.50000000 RNS");
+        assertThat(rows.first()).containsText("+1.5 RNS");
         assertThat(rows.first()).containsText("mined, 1 of 3");
 
         page.getByText("Sent", new Page.GetByTextOptions().setExact(true)).click();

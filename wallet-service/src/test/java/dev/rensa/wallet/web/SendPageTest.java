@@ -31,7 +31,7 @@ class SendPageTest extends PageTestBase {
         assertThat(page.locator("[data-part=history] li")).containsText("from Faucet");
         String wallet = page.url().replaceAll(".*/", "");
         chain.mine(4);
-        assertThat(page.locator(".sum")).hasText("10.00000000 RNS");
+        assertThat(page.locator(".sum.big")).hasText("10 RNS");
 
         link(page, "Send").click();
         page.getByLabel("Recipient").fill("rainy");

@@ -51,7 +51,7 @@ class WalletPageTest extends PageTestBase {
         button(page, "Get 10 test coins").click();
         WalletSteps.awaitIncoming(wallet);
         WalletSteps.mineWhatWaits(chain);
-        assertThat(page.locator(".sum")).hasText("10.00000000 RNS");
+        assertThat(page.locator(".sum.big")).hasText("10 RNS");
 
         link(page, "Send").click();
         page.getByLabel("Recipient").fill(RECIPIENT);
@@ -61,7 +61,7 @@ class WalletPageTest extends PageTestBase {
         button(page, "Review").click();
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog.locator("code.whole")).hasText(RECIPIENT);
-        assertThat(dialog).containsText("1.50000000 RNS");
+        assertThat(dialog).containsText("1.5 RNS");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "confirm-en-light");
         dialog.getByText("Send now").dblclick();
@@ -77,9 +77,9 @@ class WalletPageTest extends PageTestBase {
 
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Tea house"))
                 .click();
-        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("1.50000000 RNS");
-        assertThat(page.locator(".rows[data-part=history] li").last()).containsText("+10.00000000 RNS");
-        assertThat(page.locator(".sum")).hasText("8.50000000 RNS");
+        assertThat(page.locator(".rows[data-part=history] li").first()).containsText("1.5 RNS");
+        assertThat(page.locator(".rows[data-part=history] li").last()).containsText("+10 RNS");
+        assertThat(page.locator(".sum.big")).hasText("8.5 RNS");
         WalletSteps.pay(wallet, RECIPIENT, "hojicha, roasted today");
         assertThat(page.locator(".rows[data-part=history] li").first()).containsText("pending");
         page.locator("#said").dispatchEvent("click");
@@ -168,7 +168,7 @@ class WalletPageTest extends PageTestBase {
         assertThat(page.locator("#send-recipient-error")).containsText("The address is not valid");
         page.getByLabel("Recipient").fill(RECIPIENT);
         button(page, "Review").click();
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1.00000010 RNS");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1.0000001 RNS");
         page.keyboard().press("Escape");
 
         Assertions.assertThat(WalletSteps.payments(wallet)).isEmpty();
@@ -226,6 +226,7 @@ class WalletPageTest extends PageTestBase {
         page.keyboard().press("Tab");
         page.keyboard().type(new Address("rns", PublicKey.fromHex("33".repeat(32))).toString());
         page.keyboard().press("Tab");
+        page.keyboard().press("Tab");
         page.keyboard().press("Enter");
 
         assertThat(heading(page)).containsText("Watched");
@@ -271,7 +272,7 @@ class WalletPageTest extends PageTestBase {
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Approvals"))
                 .click();
         Locator card = page.locator(".card").filter(new Locator.FilterOptions().setHasText("new kettle"));
-        assertThat(card).containsText("1.50000000 RNS");
+        assertThat(card).containsText("1.5 RNS");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "approvals-en-light");
         assertThat(card).containsText("You cannot approve your own request");

@@ -1,0 +1,107 @@
+// Operations on assets in words. `received` is the received payment that they belong to, and absent for own requests.
+import { explainReason } from "../api.js";
+import { dayText, plusDays } from "../days.js";
+import { copy, fillList, say, setOptional, setText } from "../dom.js";
+import { exact, sentence, showAll } from "../money.js";
+import { partyOf } from "../names.js";
+import { pathOf } from "./catalog.js";
+
+/** The words for each kind of operation, and for the same while it is only requested. */
+const WORDS = {
+  define: ["didDefine", "toDefine"],
+  issue: ["didIssue", "toIssue"],
+  transfer: ["toWhom", "toWhom"],
+  redeem: ["didRedeem", "toRedeem"],
+  admit: ["didAdmit", "toAdmit"],
+  freeze: ["didFreeze", "toFreeze"],
+  unfreeze: ["didUnfreeze", "toUnfreeze"],
+  reclaim: ["didReclaim", "toReclaim"],
+  "hand-over": ["didHandOver", "toHandOver"],
+  certify: ["didCertify", "toCertify"],
+};
+
+/** The same operations, marked as not carried out. */
+export function asRequested(operations) {
+  return operations.map((operation) => ({ ...operation, requested: true }));
+}
+
+/** What an operation does, and its sign for the reader's balance: 1, -1, or 0 if that does not change. */
+function read({ kind, holder, recipient, symbol, day, requested }, received) {
+  if (received) {
+    const sender = partyOf(received.sender);
+    if (kind === "reclaim") {
+      return holder === received.recipient ? [say("gotReclaimed", sender), -1] : [say("gotMoved", partyOf(holder)), 1];
+    }
+    return kind === "redeem" ? [say("gotRedeemed", sender), 0] : [say("fromWhom", sender), 1];
+  }
+  const parties = [holder, recipient].filter(Boolean).map(partyOf);
+  const spends = ["transfer", "redeem"].includes(kind);
+  const values = spends || ["issue", "reclaim"].includes(kind) ? parties : [symbol, day ? dayText(day) : parties[0]];
+  return [say(WORDS[kind][requested ? 1 : 0], ...values), spends ? -1 : 0];
+}
+
+function titleOf(operations, received) {
+  const [before, last] = operations;
+  if (operations.length === 2 && before.day < last.day && before.symbol === last.symbol && !last.requested) {
+    return say("didCertify", last.symbol, say("period", dayText(plusDays(before.day, 1)), dayText(last.day)));
+  }
+  // What moves an amount comes first, because the amount stands beside it.
+  const sorted = operations.toSorted((a, b) => (a.quantity === undefined) - (b.quantity === undefined));
+  const [first, ...others] = new Set(sorted.map((operation) => read(operation, received)[0]));
+  return others.length > 0 ? say("andMore", first, others.length) : (first ?? say("gapFiller"));
+}
+
+/** One { amount, symbol, plus } for each asset and direction. */
+export function sumsOf(operations, received) {
+  const moving = operations.filter(({ quantity }) => quantity !== undefined);
+  const groups = Map.groupBy(moving, (operation) => `${operation.symbol} ${read(operation, received)[1]}`);
+  return Array.from(groups.values(), (group) => {
+    const [, sign] = read(group[0], received);
+    const amount = group.reduce((sum, { quantity }) => sum + exact(quantity), 0n);
+    return { amount: sign < 0 ? -amount : amount, symbol: group[0].symbol, plus: sign > 0 ? "+" : "" };
+  });
+}
+
+/** The same without signs, for a request. */
+export function sizesOf(operations) {
+  return sumsOf(operations).map(({ amount, symbol }) => ({ amount: amount < 0n ? -amount : amount, symbol, plus: "" }));
+}
+
+/** A request in one line. */
+export function summaryOf(operations) {
+  return [sizesOf(operations).map(({ amount, symbol }) => sentence(amount, symbol)).join(" + "), titleOf(asRequested(operations))]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+/** Fills `to` and `amount` of a row. */
+export function showSummary(parts, operations, received) {
+  setText(parts.to, titleOf(operations, received));
+  showAll(parts.amount, sumsOf(operations, received));
+}
+
+/** The last day of what an operation adds, or of each lot that it takes from. */
+function expiriesOf({ lastDay, lots = [], symbol }) {
+  const until = (day) => (day && day !== "never" ? say("validThrough", dayText(day)) : say("neverExpires"));
+  if (lots.length > 1) {
+    return lots.map((lot) => say("lotOf", sentence(exact(lot.quantity), symbol), until(lot.lastDay)));
+  }
+  const day = lastDay ?? lots[0]?.lastDay;
+  return day ? [until(day)] : [];
+}
+
+/** Fills a list with each operation. A memo that the view shows already is left out. */
+export function fillOperations(list, operations, { received, memo } = {}) {
+  fillList(list, [...operations.entries()], ([at]) => at, () => copy("item-operation"), (item, [, operation]) => {
+    const { kind, quantity, symbol } = operation;
+    setText(item.what, read(operation, received)[0]);
+    setOptional(item.parties, !received && [operation.holder, operation.recipient].filter(Boolean).join("\n→ "));
+    setText(item.amount, quantity !== undefined ? sentence(exact(quantity), symbol) : kind === "reclaim" ? say("allOf", symbol) : symbol);
+    item.amount.href = `#${pathOf(symbol)}`;
+    setOptional(item.note, [...expiriesOf(operation), operation.memo !== memo && operation.memo].filter(Boolean).join(" · "));
+    item.reason.hidden = !operation.reasonCode;
+    if (operation.reasonCode) {
+      explainReason(item.reason, operation.reasonCode, operation.reason);
+    }
+  });
+}

@@ -1,0 +1,81 @@
+// What all requests for assets share: reading a quantity, the confirmation, and delivery exactly once.
+import { post } from "../api.js";
+import { deliveryOf, follow } from "../delivery.js";
+import { copy, decide, say, setOptional, setText } from "../dom.js";
+import { fillAddress, fillFacts } from "../facts.js";
+import { judge } from "../forms.js";
+import { coins, isEither, parseQuantity, sentence, showAll } from "../money.js";
+import { status, symbol } from "../network.js";
+import { sizesOf, summaryOf } from "./operations.js";
+
+/** The decimal text in a field, or undefined after marking the field as invalid. */
+export function readQuantity(field, definition, available) {
+  const amount = parseQuantity(field.value, definition.decimals);
+  return judge(field, quantityProblem(field.value, amount, definition, available)) ? coins(amount) : undefined;
+}
+
+function quantityProblem(text, amount, definition, available) {
+  if (amount === null) {
+    return unreadable(text, definition);
+  }
+  if (amount === 0n) {
+    return say("amountNone");
+  }
+  return available !== undefined && amount > available ? say("quantityTooMuch", sentence(available, definition.symbol)) : "";
+}
+
+/** Why a text is no quantity of an asset. */
+export function unreadable(text, { symbol, decimals }) {
+  if (!text.trim()) {
+    return say("amountMissing");
+  }
+  if (decimals === 0) {
+    return say("quantityWhole", symbol);
+  }
+  return isEither(text) ? say("amountEither") : say("quantityDecimals", symbol, decimals);
+}
+
+/**
+ * Returns a function that asks for confirmation and then sends operations. Its order has `walletId`, `account`, `memo`,
+ * `operations` as the API takes them, and for the dialog `title`, `yes`, `help` and `facts`.
+ *
+ * @param place names the form, for a request that got no answer
+ */
+export function orderOf(parts, place) {
+  const deliver = deliveryOf(parts, `rensa.unfinished-operations.${place}`, {
+    send: ({ walletId, body }, headers) => post(`/wallets/${encodeURIComponent(walletId)}/operations`, body, headers),
+    describe: (request) => setText(parts.unfinishedSum, request.summary),
+    done: follow,
+  });
+  return async (order) => {
+    const { walletId, account, memo, operations } = order;
+    const shown = operations.map((operation) => ({ ...operation, symbol: operation.asset ?? operation.definition.symbol }));
+    if (await decide(confirmation(order, shown))) {
+      await deliver({ walletId, body: { account, memo, operations }, summary: summaryOf(shown) });
+    }
+  };
+}
+
+function confirmation({ title, yes, help, facts, memo, operations }, shown) {
+  const parts = copy("dialog-order");
+  setText(parts.title, title);
+  setText(parts.yes, yes);
+  setOptional(parts.help, help);
+  showAll(parts.amount, sizesOf(shown));
+  const minimumFee = operations[0].kind === "define" ? 0n : BigInt(status().network.minimumFee);
+  const all = [
+    ...facts,
+    memo && textFact(say("memo"), memo),
+    minimumFee > 0n && textFact(say("fee"), say("feeAtLeast", sentence(minimumFee, symbol()))),
+  ];
+  fillFacts(parts.facts, all.filter(Boolean));
+  return parts;
+}
+
+export function textFact(name, text) {
+  return [name, (element) => setText(element, text)];
+}
+
+export function addressFact(name, address) {
+  return [name, (element) => fillAddress(element, address)];
+}

@@ -1,0 +1,98 @@
+// An asset's statement of a period, with redemptions per shop, its CSV, and its proof.
+import { explainReason, freshName, post, query, saveAnswer } from "../api.js";
+import { dayText, offerMonths, plusDays } from "../days.js";
+import { follow } from "../delivery.js";
+import { announce, copy, fillList, say, setText } from "../dom.js";
+import { clicks, submits } from "../forms.js";
+import { sentence, show, unitsToExact } from "../money.js";
+import { getNamed, partyOf } from "../names.js";
+import { pickWallets } from "../picker.js";
+import { isUnpaid } from "../states.js";
+import { offsetText } from "./asset.js";
+import { loadAsset, pathOf } from "./catalog.js";
+
+const WAIT_SECONDS = 30;
+
+export async function reportView(symbol) {
+  const parts = copy("view-report");
+  const asset = await loadAsset(symbol);
+  const path = pathOf(asset.id);
+  // Anybody may certify a statement, so an auditor's wallet can do it too.
+  const picker = asset.issuerWalletId ? null : await pickWallets(parts.certifier, { paying: true });
+  parts.certifier.hidden = !picker;
+  setText(parts.asset, asset.definition.name);
+  parts.back.href = `#${pathOf(symbol)}`;
+  setText(parts.zone, say("zoneIs", offsetText(asset.definition.utcOffsetMinutes)));
+  offerMonths(parts, asset.today);
+  const period = () => query({ from: parts.from.value, to: parts.to.value });
+  let statement;
+  const load = async () => {
+    parts.result.hidden = true;
+    statement = await getNamed(`${path}/statement${period()}`);
+    showStatement(parts, statement);
+  };
+  submits(parts.form, parts.error, load);
+  clicks(parts.csv, parts.error, () => saveAnswer(`${path}/statement.csv${period()}`));
+  const keys = new Map();
+  clicks(parts.certify, parts.proofError, () => {
+    const walletId = asset.issuerWalletId ?? picker.chosen()[0]?.id;
+    if (!walletId) {
+      throw new Error(say("walletMissing"));
+    }
+    return certify(parts, statement, { walletId, account: asset.issuerAccount }, keys);
+  });
+  clicks(parts.genesis, parts.proofError, () => saveAnswer("/genesis", "genesis.json"));
+  await load();
+  return { root: parts.root };
+}
+
+function showStatement(parts, statement) {
+  const { definition, opening, closing, issued, redeemed, expired, closed } = statement;
+  const amount = (units) => unitsToExact(units, definition.decimals);
+  setText(parts.period, say("period", dayText(statement.from), dayText(statement.to)));
+  setText(parts.closed, say(closed ? "periodClosed" : "periodOpen"));
+  parts.closed.className = `chip ${closed ? "good" : "warn"}`;
+  show(parts.opening, amount(opening.outstanding), definition.symbol);
+  show(parts.issued, amount(issued), definition.symbol, "+");
+  show(parts.redeemed, -amount(redeemed), definition.symbol);
+  show(parts.expired, -amount(expired), definition.symbol);
+  show(parts.closing, amount(closing.outstanding), definition.symbol);
+  const shops = [...statement.shops, ...(amount(statement.unlisted) > 0n ? [{ redeemed: statement.unlisted }] : [])];
+  fillList(parts.shops, shops, ({ shop }) => shop ?? "", () => copy("item-fact"), (item, { shop, redeemed: units }) => {
+    setText(item.name, shop ? partyOf(shop) : say("otherShops"));
+    item.name.title = shop ?? "";
+    setText(item.value, sentence(amount(units), definition.symbol));
+  });
+  parts.shops.hidden = shops.length === 0;
+  parts.noShops.hidden = shops.length > 0;
+  parts.proof.hidden = !closed;
+  parts.notOver.hidden = closed;
+  parts.command.hidden = true;
+  parts.result.hidden = false;
+}
+
+/**
+ * The proof is the receipt of one transaction that certifies the day before the period and its last day.
+ *
+ * @param keys the idempotency keys of this view, so that a second click pays no second fee
+ */
+async function certify(parts, { asset, definition, from, to }, { walletId, account }, keys) {
+  const request = `${walletId} ${from} ${to}`;
+  keys.set(request, keys.get(request) ?? freshName());
+  const operations = [plusDays(from, -1), to].map((day) => ({ kind: "certify", asset, day }));
+  const headers = { "Idempotency-Key": keys.get(request), Prefer: `wait=${WAIT_SECONDS}` };
+  const transfer = await post(`/wallets/${encodeURIComponent(walletId)}/operations`, { account, operations }, headers);
+  if (transfer.state === "final") {
+    const name = `${definition.symbol}-${from}-${to}-proof.json`;
+    await saveAnswer(`/transfers/${encodeURIComponent(transfer.id)}/receipt`, name);
+    setText(parts.verify, `./rensa verify ${name} --genesis genesis.json`);
+    parts.command.hidden = false;
+    announce(say("proofSaved"));
+  } else if (isUnpaid(transfer.state)) {
+    keys.delete(request);
+    explainReason(parts.proofError, transfer.reasonCode, transfer.reason);
+  } else {
+    // The transfer's page offers the receipt once it is final.
+    follow(transfer);
+  }
+}

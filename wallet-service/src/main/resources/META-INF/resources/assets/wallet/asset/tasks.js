@@ -1,0 +1,101 @@
+// The tasks of an asset's issuer. They share one form, of which each shows the fields that it needs.
+import { dayText } from "../days.js";
+import { copy, say, setText } from "../dom.js";
+import { focusInvalid, forgiveEdits, judge, memoProblem, submits } from "../forms.js";
+import { offerRecipients, readRecipient } from "../recipients.js";
+import { loadAsset, pathOf } from "./catalog.js";
+import { addressFact, orderOf, readQuantity, textFact } from "./order.js";
+import { validityText } from "./validity.js";
+
+/** The keys of each task's words, and of the labels of the accounts that it names. */
+const TASKS = {
+  issue: { title: "issue", help: "issueHelp", recipient: "recipient" },
+  admit: { title: "admit", help: "admitHelp", holder: "account" },
+  freeze: { title: "freeze", help: "freezeHelp", holder: "account" },
+  unfreeze: { title: "unfreeze", help: "unfreezeHelp", holder: "account" },
+  reclaim: { title: "reclaim", help: "reclaimHelp", holder: "reclaimFrom", recipient: "reclaimTo" },
+  "hand-over": { title: "handOver", help: "handOverHelp", recipient: "newIssuer" },
+};
+const PARTIES = ["holder", "recipient"];
+
+export async function taskView(symbol, kind) {
+  const parts = copy("view-task");
+  const asset = await loadAsset(symbol);
+  if (!asset.issuerWalletId) {
+    throw new Error(say("notIssuer"));
+  }
+  const task = TASKS[kind];
+  setText(parts.asset, asset.definition.name);
+  parts.back.href = `#${pathOf(symbol)}`;
+  setText(parts.heading, say(task.title));
+  setText(parts.help, say(task.help));
+  setText(parts.symbol, `(${asset.definition.symbol})`);
+  for (const field of parts.form.querySelectorAll("[data-for]")) {
+    field.hidden = !field.dataset.for.split(" ").includes(kind);
+  }
+  for (const party of PARTIES.filter((each) => task[each])) {
+    parts[party].closest(".field").hidden = false;
+    setText(parts[`${party}Label`], say(task[party]));
+    offerRecipients(parts[party], asset.issuer, kind === "issue" ? parts.amount : null);
+  }
+  offerLastDay(parts, asset);
+  forgiveEdits(parts.form);
+  const order = orderOf(parts, asset.id);
+  submits(parts.form, parts.error, () => review(parts, asset, kind, order));
+  return { root: parts.root };
+}
+
+/** Fills the choice of an issue's last day. */
+export function offerLastDay(parts, asset) {
+  const showDay = () => (parts.lastDay.hidden = parts.expiry.value !== "day");
+  setText(parts.expiry.options[0], say("expiryDefault", validityText(asset.validity)));
+  parts.lastDay.min = asset.today;
+  parts.expiry.onchange = showDay;
+  showDay();
+}
+
+/** The `lastDay` for the API with its `text`, or undefined after marking the field as invalid. */
+export function readLastDay(parts, asset) {
+  const choice = parts.expiry.value;
+  const day = parts.lastDay.value;
+  if (!judge(parts.lastDay, choice === "day" && day < asset.today ? say("lastDayWrong", dayText(asset.today)) : "")) {
+    return undefined;
+  }
+  if (choice === "day") {
+    return { lastDay: day, text: dayText(day) };
+  }
+  return choice ? { lastDay: "never", text: say("neverExpires") } : { text: validityText(asset.validity) };
+}
+
+async function review(parts, asset, kind, order) {
+  const task = TASKS[kind];
+  const operation = { kind, asset: asset.definition.symbol };
+  const facts = [textFact(say("asset"), `${asset.definition.name} (${operation.asset})`)];
+  for (const party of PARTIES.filter((each) => task[each])) {
+    operation[party] = await readRecipient(parts[party]);
+    facts.push(addressFact(say(task[party]), operation[party]));
+  }
+  if (kind === "issue" || (kind === "reclaim" && parts.amount.value.trim())) {
+    operation.quantity = readQuantity(parts.amount, asset.definition);
+  } else if (kind === "reclaim") {
+    facts.push(textFact(say("amount"), say("allOf", operation.asset)));
+  }
+  if (kind === "issue") {
+    const expiry = readLastDay(parts, asset);
+    operation.lastDay = expiry?.lastDay;
+    facts.push(textFact(say("expiry"), expiry?.text));
+  }
+  const memo = parts.memo.value;
+  judge(parts.memo, memoProblem(memo));
+  if (parts.form.querySelector("[aria-invalid=true]")) {
+    focusInvalid(parts.form);
+    return;
+  }
+  const operations = [operation];
+  if (kind === "reclaim" && parts.lost.checked) {
+    operations.unshift({ kind: "freeze", asset: operation.asset, holder: operation.holder });
+  }
+  const help = operations.length > 1 ? say("reclaimFreezes") : say(task.help);
+  const words = { title: say(task.title), yes: say("confirm"), help, facts };
+  await order({ walletId: asset.issuerWalletId, account: asset.issuerAccount, memo, operations, ...words });
+}

@@ -1,0 +1,170 @@
+package dev.rensa.wallet.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.rensa.wallet.fixture.AssetSteps.carryOut;
+import static dev.rensa.wallet.fixture.AssetSteps.move;
+import static io.restassured.RestAssured.when;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.hasSize;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.rensa.wallet.fixture.AssetSteps;
+import dev.rensa.wallet.fixture.Chromium;
+import dev.rensa.wallet.fixture.FakeNetwork;
+import dev.rensa.wallet.fixture.WalletSteps;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+
+/** Points on the page: an issuer, a holder, and the names and amounts that they see. */
+@QuarkusTest
+@QuarkusTestResource(FakeNetwork.class)
+class AssetPageTest extends PageTestBase {
+
+    /** What the page reads in each table of an asset with so many decimals: its units, or the key of the problem. */
+    private static final String READ = """
+            async (cases) => {
+              const { readPayments, writePayments } = await import("/assets/wallet/payments.js");
+              return cases.map(([text, decimals]) => {
+                try {
+                  const lines = readPayments(text, "POINT", () => false, decimals);
+                  return lines[0].problem?.words ?? writePayments(lines, decimals).split("\\r\\n")[1].split(",")[1];
+                } catch (unclear) {
+                  return unclear.words;
+                }
+              });
+            }""";
+
+    @Test
+    void shouldIssueShowWhatExpiresAndRedeemTwoAssetsInOneRequest() {
+        String cafe = WalletSteps.wallet("Corner café");
+        String guest = WalletSteps.wallet("Regular");
+        WalletSteps.fund(cafe, chain);
+        String points = AssetSteps.freshSymbol();
+        String value = AssetSteps.freshSymbol();
+        carryOut(
+                cafe,
+                chain,
+                "{'kind':'define','definition':{'symbol':'%s'}}".formatted(points),
+                "{'kind':'define','definition':{'symbol':'%s','decimals':2}}".formatted(value));
+        String address = WalletSteps.address(guest);
+        carryOut(cafe, chain, move("issue", "260", points, address), move("issue", "1200.50", value, address));
+        LocalDate lastDay = LocalDate.parse(when().get("/assets/" + points).<String>path("today"))
+                .plusDays(40);
+        Page page = open("en", ColorScheme.LIGHT, PHONE);
+        // The page then knows one wallet, as if there were millions, and has to ask for all other names.
+        page.route(
+                Pattern.compile("/wallets\\?limit=100$"),
+                route -> route.resume(new Route.ResumeOptions().setUrl(home + "wallets?limit=1")));
+
+        page.navigate("/#/assets/" + points + "/issue");
+        page.locator("#send-recipient").fill("regular");
+        page.getByLabel("Amount").fill("240");
+        page.getByLabel("Expiry").selectOption("day");
+        page.locator("[data-part=lastDay]").fill(lastDay.toString());
+        button(page, "Review").click();
+        confirm(page, "Confirm");
+
+        page.navigate("/#/wallets/" + guest + "/0/redeem/" + points);
+        assertThat(page.getByLabel("Shop")).hasValue("Corner café");
+        page.getByLabel("Amount").fill("120");
+        button(page, "+ Add " + value).click();
+        page.getByLabel("Amount (" + value).fill("0.255");
+        button(page, "Review").click();
+        assertThat(page.getByText("Use at most 2 decimals")).isVisible();
+        page.getByLabel("Amount (" + value).fill("0.25");
+        button(page, "Review").click();
+        confirm(page, "Redeem now");
+
+        when().get("/wallets/" + guest + "/transfers?asset=all")
+                .then()
+                .body("transfers", hasSize(1))
+                .body("transfers[0].operations.amount", contains(120, 25));
+        look(page, "/wallets/" + guest, "Regular", "points-en-phone");
+        assertThat(page.locator(".holding").filter(having(points)))
+                .containsText("380 %s 120 expire on %s"
+                        .formatted(
+                                points,
+                                DateTimeFormatter.ofPattern("d MMMM", Locale.UK).format(lastDay)));
+        assertThat(page.locator(".holding").filter(having(value))).containsText("1,200.25 " + value);
+        Locator rows = page.locator("[data-part=history] li");
+        assertThat(rows.filter(having("redeemed at Corner café"))).containsText("−120 " + points);
+
+        button(page, "Search").click();
+        page.getByLabel("Memo").fill("order 4711");
+        button(page, "Show matches").click();
+        assertThat(rows).hasCount(1);
+        assertThat(rows).containsText("+1,200.5 " + value);
+        link(page, "Statement and export").click();
+        page.getByLabel("Asset", new Page.GetByLabelOptions().setExact(true)).selectOption(points);
+        page.getByLabel("First day").fill("");
+        button(page, "Show").click();
+        assertThat(page.locator("[data-part=closing]")).hasText("380 " + points);
+        Chromium.requireAccessible(page);
+    }
+
+    @Test
+    void shouldShowNothingOfAssetsOnANetworkWithoutThem() {
+        String wallet = WalletSteps.wallet("Coins only");
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.route(
+                Pattern.compile("/status$"),
+                route -> route.fulfill(new Route.FulfillOptions()
+                        .setBody(when().get("/status").asString().replace("\"rules\":2", "\"rules\":1"))));
+
+        page.navigate("/#/wallets/" + wallet);
+        button(page, "Search").click();
+
+        assertThat(page.getByLabel("Memo")).isVisible();
+        Assertions.assertThat(page.locator("body").innerText()).doesNotContainIgnoringCase("asset");
+    }
+
+    @Test
+    void shouldReadTheQuantitiesOfATableOnlyIfTheyAreCertain() {
+        Page page = open("en", ColorScheme.LIGHT, DESKTOP);
+        page.navigate("/#/vault");
+
+        Object read = page.evaluate(
+                READ,
+                List.of(
+                        List.of("Aiko\t1,000", 0),
+                        List.of("Aiko\t1.000", 0),
+                        List.of("Aiko\t1,000", 3),
+                        List.of("宛先,金額\nAiko,1.5 POINT", 2),
+                        List.of("Aiko, 1.5, tea", 0),
+                        List.of("Aiko, 5 RNS", 0),
+                        List.of("recipient,coins\nAiko,5", 0)));
+
+        Assertions.assertThat(read)
+                .isEqualTo(List.of(
+                        "1000",
+                        "payoutEither",
+                        "payoutEither",
+                        "150",
+                        "payoutAssetDecimals",
+                        "payoutAssetUnit",
+                        "payoutAssetColumn"));
+    }
+
+    /** Answers the dialog, and follows the request until it is final. */
+    private void confirm(Page page, String yes) {
+        assertThat(page.getByRole(AriaRole.DIALOG)).isVisible();
+        button(page, yes).click();
+        WalletSteps.mineWhatWaits(chain);
+        assertThat(page.locator("h1 .chip")).hasText("final");
+    }
+
+    private static Locator.FilterOptions having(String text) {
+        return new Locator.FilterOptions().setHasText(text);
+    }
+}
