@@ -4,6 +4,8 @@ import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.asset.AssetDefinition;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.execution.OperationRules;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.Certify;
 import dev.rensa.protocol.transaction.AssetOperation.Clear;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param validUntilMillis the latest ledger time at which it may be mined; 0 for always
  * @param firstLine the number of its first line in a payout; null for a request that succeeds only as a whole
  * @param validities the default validity of the assets that it defines
+ * @param ceilings the most that each reclaim of everything may take, by its position. A policy has counted these
  */
 public record AssetOrder(
         Map<AssetId, AssetDefinition> definitions,
@@ -32,7 +35,8 @@ public record AssetOrder(
         List<AssetOperation> plan,
         long validUntilMillis,
         @Nullable Integer firstLine,
-        Map<AssetId, Validity> validities) {
+        Map<AssetId, Validity> validities,
+        Map<Integer, Long> ceilings) {
 
     /** The amount of a reclaim that takes all unexpired lots. */
     public static final long ALL = Long.MAX_VALUE;
@@ -42,24 +46,50 @@ public record AssetOrder(
         wanted = List.copyOf(wanted);
         plan = List.copyOf(plan);
         validities = Map.copyOf(validities);
+        ceilings = Map.copyOf(ceilings);
     }
 
     /** A request that is not planned yet. */
     public static AssetOrder of(
             Map<AssetId, AssetDefinition> definitions, List<AssetOperation> wanted, long validUntilMillis) {
-        return new AssetOrder(definitions, wanted, wanted, validUntilMillis, null, Map.of());
+        return new AssetOrder(definitions, wanted, wanted, validUntilMillis, null, Map.of(), Map.of());
     }
 
     public AssetOrder withPlan(List<AssetOperation> operations) {
-        return new AssetOrder(definitions, wanted, operations, validUntilMillis, firstLine, validities);
+        return new AssetOrder(definitions, wanted, operations, validUntilMillis, firstLine, validities, ceilings);
     }
 
     public AssetOrder withValidities(Map<AssetId, Validity> defaults) {
-        return new AssetOrder(definitions, wanted, plan, validUntilMillis, firstLine, defaults);
+        return new AssetOrder(definitions, wanted, plan, validUntilMillis, firstLine, defaults, ceilings);
     }
 
     public AssetOrder asLinesFrom(int line) {
-        return new AssetOrder(definitions, wanted, plan, validUntilMillis, line, validities);
+        return new AssetOrder(definitions, wanted, plan, validUntilMillis, line, validities, ceilings);
+    }
+
+    public AssetOrder withCeilings(Map<Integer, Long> amounts) {
+        return new AssetOrder(definitions, wanted, plan, validUntilMillis, firstLine, validities, amounts);
+    }
+
+    public AssetOrder withDeadline(long millis) {
+        return new AssetOrder(definitions, wanted, plan, millis, firstLine, validities, ceilings);
+    }
+
+    /** What is wanted, with each ceiling as the amount of its reclaim. */
+    public List<AssetOperation> atMost() {
+        List<AssetOperation> limited = new ArrayList<>(wanted);
+        ceilings.forEach((index, units) -> {
+            Reclaim it = (Reclaim) wanted.get(index);
+            limited.set(index, new Reclaim(it.asset(), it.holder(), it.recipient(), it.lastDay(), units, it.memo()));
+        });
+        return limited;
+    }
+
+    /** The network's minimum fee, or one coin for each definition. */
+    public static Amount leastFee(List<AssetOperation> wanted, Amount minimum) {
+        long definitions =
+                wanted.stream().filter(AssetOperation.Define.class::isInstance).count();
+        return Amount.ofMon(Math.max(minimum.mon(), definitions * OperationRules.DEFINITION_FEE.mon()));
     }
 
     /** Whether some of its operations may be carried out without the others. */

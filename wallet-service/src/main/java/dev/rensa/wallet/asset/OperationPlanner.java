@@ -24,7 +24,10 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
 import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -76,8 +79,9 @@ public final class OperationPlanner {
         List<AssetOperation> planned = new ArrayList<>();
         List<Obstacle> obstacles = new ArrayList<>();
         for (int index = 0; index < order.wanted().size(); index++) {
-            AssetOperation wish = order.wanted().get(index);
-            Optional<Rejection> broken = earlierObstacle(order, wish, obstacles).or(() -> plan(order, wish, planned));
+            int position = index;
+            Optional<Rejection> broken = earlierObstacle(order, order.wanted().get(index), obstacles)
+                    .or(() -> plan(order, position, planned));
             if (broken.isPresent()) {
                 obstacles.add(
                         new Obstacle(index, broken.get().reason(), broken.get().detail()));
@@ -91,6 +95,19 @@ public final class OperationPlanner {
             addClearing(planned);
         }
         return new Plan(planned, obstacles);
+    }
+
+    /** What each reclaim of everything finds when its turn comes, by its position. Obstacles are passed over. */
+    public Map<Integer, Long> ceilings(AssetOrder order) {
+        Map<Integer, Long> ceilings = new HashMap<>();
+        List<AssetOperation> planned = new ArrayList<>();
+        for (int index = 0; index < order.wanted().size(); index++) {
+            if (order.wanted().get(index) instanceof Movement wish && AssetOrder.takesAll(wish)) {
+                ceilings.put(index, total(unexpired(wish, order.definition(wish.asset()))));
+            }
+            var _ = plan(order, index, planned);
+        }
+        return ceilings;
     }
 
     /** Whether the rules accept operations that were planned earlier. */
@@ -110,10 +127,16 @@ public final class OperationPlanner {
                 .map(obstacle -> new Rejection(obstacle.reason(), obstacle.detail()));
     }
 
-    private Optional<Rejection> plan(AssetOrder order, AssetOperation wish, List<AssetOperation> planned) {
+    private Optional<Rejection> plan(AssetOrder order, int index, List<AssetOperation> planned) {
+        AssetOperation wish = order.wanted().get(index);
         List<AssetOperation> parts = switch (wish) {
             case Issue _ -> List.of(wish);
-            case Movement movement -> fromLots(movement, order.definition(wish.asset()));
+            case Movement movement ->
+                fromLots(
+                        movement,
+                        order.ceilings().getOrDefault(index, movement.amount()),
+                        unexpired(movement, order.definition(wish.asset())),
+                        room(order, index, planned));
             case Certify it ->
                 List.of(new Certify(it.asset(), it.day(), totals(it).orElse(AssetTotals.ZERO), it.memo()));
             default -> List.of(wish);
@@ -128,21 +151,69 @@ public final class OperationPlanner {
         return broken;
     }
 
+    /** The lots that a wish may use, so that each later wish keeps room for one operation. */
+    private int room(AssetOrder order, int index, List<AssetOperation> planned) {
+        List<AssetOperation> later =
+                order.wanted().subList(index + 1, order.wanted().size());
+        return Math.min(
+                AssetBody.MAX_OPERATIONS - planned.size() - later.size(),
+                (snapshot.maxBytes() - bytes(planned, later))
+                        / order.wanted().get(index).size());
+    }
+
     /** What the lots do not cover becomes a last part, so that the rules name any other cause first. */
-    private List<AssetOperation> fromLots(Movement wish, AssetDefinition definition) {
+    private List<AssetOperation> fromLots(Movement wish, long amount, Set<LotKey> held, int room) {
+        List<AssetOperation> parts = inOrder(wish, amount, held);
+        return parts.size() <= room
+                ? parts
+                : earliestAndLargest(amount, held, room)
+                        .map(chosen -> inOrder(wish, amount, chosen))
+                        .orElse(parts);
+    }
+
+    /** As many of the earliest lots as the room permits if the largest ones pay the rest. Anybody can send tiny lots. */
+    private Optional<Set<LotKey>> earliestAndLargest(long amount, Set<LotKey> held, int room) {
+        Map<LotKey, Long> amounts = new HashMap<>();
+        held.forEach(lot -> amounts.put(lot, state.lot(lot).amount()));
+        List<LotKey> earliest =
+                held.stream().filter(lot -> amounts.getOrDefault(lot, 0L) > 0).toList();
+        List<LotKey> largest = earliest.stream()
+                .sorted(Comparator.comparingLong(lot -> -amounts.getOrDefault(lot, 0L)))
+                .toList();
+        for (int early = Math.min(room, earliest.size()) - 1; early >= 0; early--) {
+            Set<LotKey> chosen = new TreeSet<>(earliest.subList(0, early));
+            for (int next = 0; next < largest.size() && chosen.size() < room; next++) {
+                chosen.add(largest.get(next));
+            }
+            if (total(chosen) >= amount) {
+                return Optional.of(chosen);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The parts must ascend by their last days, because a transaction is recognised by that order. */
+    private List<AssetOperation> inOrder(Movement wish, long amount, Set<LotKey> held) {
         List<AssetOperation> parts = new ArrayList<>();
-        long left = wish.amount();
-        for (LotKey lot : unexpired(wish, definition)) {
+        long left = amount;
+        for (LotKey lot : held) {
             long taken = Math.min(left, state.lot(lot).amount());
             if (taken > 0) {
                 parts.add(part(wish, lot.lastDay(), taken));
                 left -= taken;
+            }
+            if (left == 0) {
+                break;
             }
         }
         if (AssetOrder.takesAll(wish) ? parts.isEmpty() : left > 0) {
             parts.add(part(wish, Day.NEVER, Long.MAX_VALUE));
         }
         return parts;
+    }
+
+    private long total(Set<LotKey> held) {
+        return held.stream().mapToLong(lot -> state.lot(lot).amount()).sum();
     }
 
     private Set<LotKey> unexpired(Movement wish, AssetDefinition definition) {
@@ -163,7 +234,7 @@ public final class OperationPlanner {
 
     private Rejection shortage(Movement wish, AssetDefinition definition) {
         Set<LotKey> held = unexpired(wish, definition);
-        long available = held.stream().mapToLong(lot -> state.lot(lot).amount()).sum();
+        long available = total(held);
         String detail = AssetOrder.takesAll(wish)
                 ? "the holder has no " + definition.symbol() + " to reclaim"
                 : "it needs " + definition.format(wish.amount()) + ", but the "
@@ -209,15 +280,18 @@ public final class OperationPlanner {
                         "the account has never received coins or assets, so it may not send"));
     }
 
+    /** Only a network with small blocks needs the sizes of the operations. */
+    private int bytes(List<AssetOperation> planned, List<AssetOperation> more) {
+        return Transaction.SMALLEST_BYTES
+                + (snapshot.maxBytes() < Transaction.LARGEST_BYTES
+                        ? Stream.concat(planned.stream(), more.stream())
+                                .mapToInt(AssetOperation::size)
+                                .sum()
+                        : 0);
+    }
+
     private Optional<Rejection> checkRoom(List<AssetOperation> planned, List<AssetOperation> more) {
-        int bytes = Transaction.SMALLEST_BYTES;
-        // Only a network with small blocks needs the sizes.
-        if (snapshot.maxBytes() < Transaction.LARGEST_BYTES) {
-            bytes += Stream.concat(planned.stream(), more.stream())
-                    .mapToInt(AssetOperation::size)
-                    .sum();
-        }
-        return planned.size() + more.size() <= AssetBody.MAX_OPERATIONS && bytes <= snapshot.maxBytes()
+        return planned.size() + more.size() <= AssetBody.MAX_OPERATIONS && bytes(planned, more) <= snapshot.maxBytes()
                 ? Optional.empty()
                 : Optional.of(new Rejection(
                         RejectionReason.SIZE_LIMIT,

@@ -3,6 +3,9 @@
 /// **A request names amounts, and a plan names lots.** The plan is made when the request is accepted. If the ledger
 /// refuses it later, the wallet signs another plan with the same nonce, so at most one of them is mined.
 ///
+/// **A policy gives a reclaim of everything a ceiling, not an amount.** The request is then recognised with any amount,
+/// and still succeeds if the holder spends a part meanwhile.
+///
 /// **The protocol's own rules check a plan**, on a snapshot of the entries that it reads. A dry run would give a signed
 /// transaction to a node before the wallet has stored it.
 ///

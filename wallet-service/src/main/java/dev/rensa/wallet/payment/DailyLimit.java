@@ -22,7 +22,7 @@ final class DailyLimit {
         AssetOrder assets = order.assets();
         return assets == null
                 ? new Spending(order.recipient(), order.amount(), order.fee())
-                : Spending.of(assets.wanted(), assets::definition, order.fee());
+                : Spending.of(assets.atMost(), assets::definition, order.fee());
     }
 
     /** Waits for the writer, and releases the counted amount if it is certain that nothing was accepted. */

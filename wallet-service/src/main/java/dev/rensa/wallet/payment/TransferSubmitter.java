@@ -60,7 +60,7 @@ public final class TransferSubmitter {
         if (policy.isPresent()) {
             Optional<Approval> approval = approvals.findEarlier(request);
             if (approval.isEmpty() && policy.get().isLimited() && !isRepeated(request)) {
-                checked = AssetPolicy.withFixedAmounts(transfer);
+                checked = AssetPolicy.withCeilings(transfer);
                 approval = approvals.createIfNeeded(checked, policy.get(), json);
             }
             if (approval.isPresent()) {

@@ -32,7 +32,7 @@ final class AssetColumns {
 
     private AssetColumns() {}
 
-    /** Definitions, deadline, first line, validities, what is wanted, and the plan if it differs. */
+    /** Definitions, deadline, first line, validities, ceilings, what is wanted, and the plan if it differs. */
     static String encode(AssetOrder order) {
         ByteWriter out = new ByteWriter(EXPECTED_BYTES);
         writeDefinitions(out, order.definitions());
@@ -43,6 +43,8 @@ final class AssetColumns {
                         .writeU16(validity.months())
                         .writeU16(validity.days())
                         .writeFlag(validity.monthEnd()));
+        out.writeU8(order.ceilings().size());
+        order.ceilings().forEach((index, units) -> out.writeU8(index).writeU63(units));
         out.writeBytes(OperationBytes.of(order.wanted()));
         if (!order.plan().equals(order.wanted())) {
             out.writeBytes(OperationBytes.of(order.plan()));
@@ -59,10 +61,14 @@ final class AssetColumns {
             for (int left = in.readU8(); left > 0; left--) {
                 validities.put(AssetId.read(in), new Validity(in.readU16(), in.readU16(), in.readFlag()));
             }
+            Map<Integer, Long> ceilings = new HashMap<>();
+            for (int left = in.readU8(); left > 0; left--) {
+                ceilings.put(in.readU8(), in.readU63());
+            }
             List<AssetOperation> wanted = OperationBytes.read(in);
             List<AssetOperation> plan = in.remaining() == 0 ? wanted : OperationBytes.read(in);
             return new AssetOrder(
-                    definitions, wanted, plan, validUntilMillis, line == NO_LINE ? null : line, validities);
+                    definitions, wanted, plan, validUntilMillis, line == NO_LINE ? null : line, validities, ceilings);
         });
     }
 

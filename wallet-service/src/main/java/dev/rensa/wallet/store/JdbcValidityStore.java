@@ -1,16 +1,26 @@
 package dev.rensa.wallet.store;
 
 import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.asset.ValidityStore;
+import dev.rensa.wallet.transfer.TransferState;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The default validity of assets in a table. An asset's id is the same on every network. */
 @Singleton
 public final class JdbcValidityStore implements ValidityStore {
+
+    /** Only one definition of an asset succeeds, and the oldest has the lowest nonce. */
+    private static final int MAX_OPEN_DEFINITIONS = 10;
 
     private final Database database;
 
@@ -20,11 +30,37 @@ public final class JdbcValidityStore implements ValidityStore {
 
     @Override
     public Validity find(AssetId asset) {
-        return database.first(
-                        "SELECT months, days, month_end FROM asset_validity WHERE asset = ?",
-                        row -> new Validity(row.getInt(1), row.getInt(2), row.getInt(3) != 0),
-                        asset.toHex())
+        // The definition may become final between the first two queries.
+        return stored(asset)
+                .or(() -> ofOpenDefinition(asset))
+                .or(() -> stored(asset))
                 .orElse(Validity.FOREVER);
+    }
+
+    /** A node shows an asset before the wallet has seen its definition become final. */
+    private Optional<Validity> ofOpenDefinition(AssetId asset) {
+        return database
+                .query(
+                        "SELECT " + TransferRows.SELECTED
+                                + " FROM transfer WHERE state IN ('requested', 'reserved', 'signed', 'submitted', 'mined')"
+                                + " AND fee >= ? AND EXISTS (SELECT 1 FROM transfer_operation"
+                                + " WHERE transfer_id = transfer.id AND asset = ?) ORDER BY id LIMIT "
+                                + MAX_OPEN_DEFINITIONS,
+                        TransferRows::read,
+                        OperationRules.DEFINITION_FEE.mon(),
+                        asset.toHex())
+                .stream()
+                .filter(transfer -> !transfer.isBeingCancelled())
+                .flatMap(transfer -> Stream.ofNullable(
+                        transfer.order().requireAssets().validities().get(asset)))
+                .findFirst();
+    }
+
+    private Optional<Validity> stored(AssetId asset) {
+        return database.first(
+                "SELECT months, days, month_end FROM asset_validity WHERE asset = ?",
+                row -> new Validity(row.getInt(1), row.getInt(2), row.getInt(3) != 0),
+                asset.toHex());
     }
 
     @Override
@@ -32,7 +68,19 @@ public final class JdbcValidityStore implements ValidityStore {
         database.write(sql -> save(sql, asset, validity));
     }
 
-    static void save(Sql sql, AssetId asset, Validity validity) throws SQLException {
+    /** Saves the validities of definitions that have become final. A request that fails changes none. */
+    static void saveDefined(Sql sql, List<TransferRows.Change> changes) throws SQLException {
+        for (TransferRows.Change change : changes) {
+            AssetOrder order = change.after().order().assets();
+            if (order != null && change.after().state() == TransferState.FINAL) {
+                for (Map.Entry<AssetId, Validity> defined : order.validities().entrySet()) {
+                    save(sql, defined.getKey(), defined.getValue());
+                }
+            }
+        }
+    }
+
+    private static void save(Sql sql, AssetId asset, Validity validity) throws SQLException {
         sql.update(
                 Sql.insert("asset_validity", "asset, months, days, month_end")
                         + " ON CONFLICT (asset) DO UPDATE SET months = excluded.months, days = excluded.days,"

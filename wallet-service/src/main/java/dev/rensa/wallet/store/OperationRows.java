@@ -1,18 +1,15 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.ReceivedAssets;
-import dev.rensa.wallet.asset.Validity;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +31,6 @@ final class OperationRows {
                 AssetOperation operation = order.wanted().get(position);
                 PublicKey counterparty = AssetOrder.counterparty(operation, transfer.sender());
                 rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
-            }
-            for (Map.Entry<AssetId, Validity> validity : order.validities().entrySet()) {
-                JdbcValidityStore.save(sql, validity.getKey(), validity.getValue());
             }
         }
         sql.batch(Sql.insert("transfer_operation", "transfer_id, " + COLUMNS), rows, row -> row);

@@ -31,6 +31,7 @@ final class TransitionWriter {
                 throw new RequestTakenException();
             }
         }
+        JdbcValidityStore.saveDefined(sql, changes);
         FormerTransactions.write(sql, transitions);
         JdbcReconciliationStore.forgetRecognised(sql, transitions);
         JdbcTransferFeed.append(sql, INSERT_EVENT, transitions, TransitionWriter::event);

@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.key.Account;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestHash SHA-256 of what the client sent, in hexadecimal
  * @param actor the requester, for the audit log
  * @param snapshot what the lines of an asset depend on; null for coins
+ * @param minimumFee the network's, if the fee may fall to it when the coins do not suffice; otherwise null
  */
 public record PayoutRequest(
         BlockHash network,
@@ -21,7 +23,8 @@ public record PayoutRequest(
         String idempotencyKey,
         String requestHash,
         String actor,
-        @Nullable AssetSnapshot snapshot) {
+        @Nullable AssetSnapshot snapshot,
+        @Nullable Amount minimumFee) {
 
     /** Creates a request for coins. */
     public PayoutRequest(
@@ -31,7 +34,7 @@ public record PayoutRequest(
             String idempotencyKey,
             String requestHash,
             String actor) {
-        this(network, from, orders, idempotencyKey, requestHash, actor, null);
+        this(network, from, orders, idempotencyKey, requestHash, actor, null, null);
     }
 
     public int lines() {

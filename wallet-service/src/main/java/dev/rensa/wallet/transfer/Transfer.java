@@ -168,14 +168,14 @@ public record Transfer(
                 id, payer, request, status, new Signing(nonce(), transaction(), signing.former(), obstacles), minedIn);
     }
 
-    /** A new request with the lots that were chosen for it. */
-    public Transfer planned(List<AssetOperation> plan) {
+    /** A new request with the lots or the fee that were chosen for it. */
+    public Transfer ordering(Order chosen) {
         return requested(
                 id,
                 payer,
                 new Request(
                         request.kind(),
-                        order().withPlan(plan),
+                        chosen,
                         request.idempotencyKey(),
                         request.hash(),
                         request.mark(),
@@ -300,6 +300,13 @@ public record Transfer(
             fee = Math.max(fee, each.fee().mon());
         }
         return fee;
+    }
+
+    /** The fee that a replacement must exceed. For assets the current one can be below that of a refused transaction. */
+    public long competingFee() {
+        return signing.transaction() instanceof AssetTransaction current
+                ? current.fee().mon()
+                : highestFee();
     }
 
     /** The last height at which it may be paid; 0 for always. A recognised transaction has a height of its own. */

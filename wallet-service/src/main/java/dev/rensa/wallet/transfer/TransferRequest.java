@@ -1,6 +1,7 @@
 package dev.rensa.wallet.transfer;
 
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.key.Account;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param actor the requester, for the audit log
  * @param approval id of the approval that becomes this transfer, if one does
  * @param snapshot what the operations of an order of assets depend on; null for coins
+ * @param minimumFee the network's, if the fee may fall to it when the coins do not suffice; otherwise null
  */
 public record TransferRequest(
         BlockHash network,
@@ -21,7 +23,8 @@ public record TransferRequest(
         String requestHash,
         String actor,
         @Nullable String approval,
-        @Nullable AssetSnapshot snapshot) {
+        @Nullable AssetSnapshot snapshot,
+        @Nullable Amount minimumFee) {
 
     /** Creates a request for coins. */
     public TransferRequest(
@@ -32,7 +35,7 @@ public record TransferRequest(
             String requestHash,
             String actor,
             @Nullable String approval) {
-        this(network, from, order, idempotencyKey, requestHash, actor, approval, null);
+        this(network, from, order, idempotencyKey, requestHash, actor, approval, null, null);
     }
 
     /** Creates a request that needed no approval. */
@@ -44,5 +47,10 @@ public record TransferRequest(
             String requestHash,
             String actor) {
         this(network, from, order, idempotencyKey, requestHash, actor, null);
+    }
+
+    public TransferRequest withOrder(Order other) {
+        return new TransferRequest(
+                network, from, other, idempotencyKey, requestHash, actor, approval, snapshot, minimumFee);
     }
 }

@@ -17,8 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationPlannerTest {
 
@@ -65,13 +68,46 @@ class OperationPlannerTest {
         assertThat(order.isPaidBy(List.of(send(7, "")))).isFalse();
     }
 
+    @Test
+    void shouldPayFromALargeLotBehindManyTinyOnes() {
+        AssetOrder order = AssetOrder.of(Map.of(POINT.id(), POINT), List.of(send(500, "")), 0);
+
+        OperationPlanner.Plan plan = planner(Transaction.LARGEST_BYTES, 151, day -> day < 150 ? 1 : 1_000)
+                .plan(order);
+
+        assertThat(plan.operations())
+                .hasSize(100)
+                .last()
+                .isEqualTo(new Send(POINT.id(), FRIEND, new Day(150), 401, ""));
+        assertThat(order.isPaidBy(plan.operations())).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, Transaction.LARGEST_BYTES})
+    void shouldKeepRoomForEachLineOfAPayout(int maxBytes) {
+        OperationPlanner planner = planner(maxBytes, 151, day -> day < 150 ? 1 : 10_000);
+
+        for (AssetOrder order : LinePacker.pack(POINT, Collections.nCopies(60, send(70, "")), 0, maxBytes)) {
+            OperationPlanner.Plan plan = planner.plan(order);
+
+            assertThat(plan.obstacles()).isEmpty();
+            assertThat(order.partsIn(plan.operations())).noneMatch(List::isEmpty);
+            assertThat(order.isPaidBy(plan.operations())).isTrue();
+        }
+    }
+
     private static AssetOperation send(long amount, String memo) {
         return new Send(POINT.id(), FRIEND, Day.NEVER, amount, memo);
     }
 
     private static OperationPlanner planner(int maxBytes, int lotCount, long each) {
+        return planner(maxBytes, lotCount, _ -> each);
+    }
+
+    private static OperationPlanner planner(int maxBytes, int lotCount, IntToLongFunction amounts) {
         NavigableMap<LotKey, Long> lots = new TreeMap<>();
-        IntStream.range(0, lotCount).forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), each));
+        IntStream.range(0, lotCount)
+                .forEach(day -> lots.put(new LotKey(HOLDER, POINT.id(), new Day(day)), amounts.applyAsLong(day)));
         return new OperationPlanner(
                 new AssetSnapshot(
                         HOLDER,

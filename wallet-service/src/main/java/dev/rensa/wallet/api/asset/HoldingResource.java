@@ -14,8 +14,10 @@ import dev.rensa.wallet.key.Account;
 import dev.rensa.wallet.key.Wallet;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.policy.SpendingRules;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.UsedAssets;
 import io.quarkus.vertx.http.Compressed;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.annotation.security.RolesAllowed;
@@ -27,11 +29,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -44,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "assets")
 public class HoldingResource {
 
-    /** Strangers can issue any number of assets to an account, and each needs its definition. */
-    private static final int MAX_ASSETS_PER_ACCOUNT = 100;
-
     /** Accounts that are read at the same time. */
     private static final int MAX_AT_ONCE = 16;
 
@@ -55,13 +51,24 @@ public class HoldingResource {
     private final Assets assets;
     private final Nodes nodes;
     private final TransferStore transfers;
+    private final UsedAssets used;
+    private final SpendingRules rules;
 
-    HoldingResource(WalletLookup wallets, AssetLookup lookup, Assets assets, Nodes nodes, TransferStore transfers) {
+    HoldingResource(
+            WalletLookup wallets,
+            AssetLookup lookup,
+            Assets assets,
+            Nodes nodes,
+            TransferStore transfers,
+            UsedAssets used,
+            SpendingRules rules) {
         this.wallets = wallets;
         this.lookup = lookup;
         this.assets = assets;
         this.nodes = nodes;
         this.transfers = transfers;
+        this.used = used;
+        this.rules = rules;
     }
 
     @GET
@@ -84,28 +91,35 @@ public class HoldingResource {
             return new AssetViews.HoldingList(List.of(), true);
         }
         List<AssetViews.HoldingList> each = accounts.stream()
-                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, one -> holdings(one, assets.lots(one.key(), only))))
+                .gather(Gatherers.mapConcurrent(MAX_AT_ONCE, one -> holdings(one, only)))
                 .toList();
         return new AssetViews.HoldingList(
                 each.stream().flatMap(list -> list.assets().stream()).toList(),
                 each.stream().allMatch(AssetViews.HoldingList::complete));
     }
 
-    private AssetViews.HoldingList holdings(Account account, LotsView view) {
-        Map<String, List<LotsView.LotView>> lots = view.lots().stream()
-                .filter(lot -> !lot.expired())
-                .collect(Collectors.groupingBy(LotsView.LotView::asset));
-        Set<String> held = new TreeSet<>(lots.keySet());
-        view.standings().forEach(standing -> held.add(standing.asset()));
-        OpenOperations open = lots.isEmpty() ? new OpenOperations() : open(account.key(), view.nextNonce());
+    private AssetViews.HoldingList holdings(Account account, @Nullable AssetId only) {
+        LotsView all = assets.lots(account.key(), only);
+        HeldAssets held = HeldAssets.of(
+                all,
+                () -> only == null ? preferred(account) : List.of(only),
+                asset -> assets.lots(account.key(), asset));
+        OpenOperations open = held.views().isEmpty() ? new OpenOperations() : open(account.key(), all.nextNonce());
         return new AssetViews.HoldingList(
-                held.stream()
-                        .limit(MAX_ASSETS_PER_ACCOUNT)
-                        .map(asset -> holding(
-                                account, AssetId.fromHex(asset), lots.getOrDefault(asset, List.of()), view, open))
+                held.views().entrySet().stream()
+                        .map(each -> holding(account, each.getKey(), each.getValue(), open))
                         .sorted(Comparator.comparing(AssetViews.HoldingView::symbol))
                         .toList(),
-                view.next() == null && held.size() <= MAX_ASSETS_PER_ACCOUNT);
+                held.complete());
+    }
+
+    /** The assets that the wallet has chosen itself. */
+    private List<AssetId> preferred(Account account) {
+        return Stream.concat(
+                        used.of(nodes.requireNetwork().hash(), account.wallet(), HeldAssets.MAX_ASSETS).stream(),
+                        rules.policy(account.wallet().value()).stream()
+                                .flatMap(policy -> policy.assets().keySet().stream()))
+                .toList();
     }
 
     private OpenOperations open(PublicKey sender, long nextNonce) {
@@ -119,8 +133,11 @@ public class HoldingResource {
         return open;
     }
 
-    private AssetViews.HoldingView holding(
-            Account account, AssetId asset, List<LotsView.LotView> lots, LotsView view, OpenOperations open) {
+    private AssetViews.HoldingView holding(Account account, AssetId asset, LotsView view, OpenOperations open) {
+        String id = asset.toHex();
+        List<LotsView.LotView> lots = view.lots().stream()
+                .filter(lot -> !lot.expired() && lot.asset().equals(id))
+                .toList();
         AssetDefinition definition = assets.definition(asset);
         LotsView.StandingView standing = view.standings().stream()
                 .filter(each -> each.asset().equals(asset.toHex()))

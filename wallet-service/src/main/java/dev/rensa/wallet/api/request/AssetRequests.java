@@ -12,11 +12,9 @@ import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
-import dev.rensa.protocol.execution.OperationRules;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetBody;
 import dev.rensa.protocol.transaction.AssetOperation;
-import dev.rensa.protocol.transaction.AssetOperation.Define;
 import dev.rensa.protocol.transaction.AssetOperation.Issue;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.OperationKind;
@@ -131,7 +129,8 @@ public final class AssetRequests {
                         hash,
                         actor,
                         null,
-                        snapshot),
+                        snapshot,
+                        RequestReader.isGiven(body.fee()) ? null : network.minimumFee()),
                 sender,
                 RequestReader.isGiven(body.validUntilMillis()));
     }
@@ -172,7 +171,7 @@ public final class AssetRequests {
         long deadline = held.namesDeadline() ? shown.validUntilMillis() : deadline(snapshot);
         Order order = Order.ofAssets(
                 account.key(),
-                AssetOrder.of(shown.definitions(), shown.wanted(), deadline).withValidities(shown.validities()),
+                shown.withDeadline(deadline),
                 givenFee(envelope.fee(), shown.wanted()),
                 RequestReader.memo(envelope.memo()));
         return new PreparedTransfer(
@@ -184,7 +183,8 @@ public final class AssetRequests {
                         approval.requestHash(),
                         approval.requestedBy(),
                         approval.id(),
-                        snapshot),
+                        snapshot,
+                        nodes.requireNetwork().minimumFee()),
                 sender);
     }
 
@@ -236,7 +236,8 @@ public final class AssetRequests {
                         .toList();
         String hash = hash(asked, Map.of(), Integer.toString(index));
         return new PayoutSubmitter.PreparedPayout(
-                new PayoutRequest(network.hash(), account, orders, key, hash, actor, snapshot), sender);
+                new PayoutRequest(network.hash(), account, orders, key, hash, actor, snapshot, network.minimumFee()),
+                sender);
     }
 
     private static void requireNoCoins(RequestBodies.NewTransfer line) {
@@ -274,7 +275,8 @@ public final class AssetRequests {
 
     private Amount givenFee(@Nullable JsonNode given, List<AssetOperation> wanted) {
         long fee = RequestReader.integer(given, "fee", 0);
-        long least = Math.max(nodes.requireNetwork().minimumFee().mon(), definitionFees(wanted));
+        long least =
+                AssetOrder.leastFee(wanted, nodes.requireNetwork().minimumFee()).mon();
         if (fee < least) {
             throw new ProblemException(
                     RejectionReason.FEE_BELOW_MINIMUM,
@@ -284,19 +286,14 @@ public final class AssetRequests {
         return Amount.ofMon(fee);
     }
 
-    /** An account without coins offers the minimum, so it can pay its assets also while the nodes advise more. */
+    /** An account with too few coins offers the least fee. The writer checks that again, with what is reserved. */
     private Amount advisedFee(List<AssetOperation> wanted, AccountView sender) {
-        long minimum = nodes.requireNetwork().minimumFee().mon();
+        Amount least = AssetOrder.leastFee(wanted, nodes.requireNetwork().minimumFee());
         int bytes = Transaction.SMALLEST_BYTES
                 + wanted.stream().mapToInt(AssetOperation::size).sum();
-        long advised = fees.estimate(PaymentReader.DEFAULT_URGENCY, bytes)
-                .map(Amount::mon)
-                .orElse(minimum);
-        return Amount.ofMon(Math.max(Math.max(minimum, Math.min(advised, sender.balance())), definitionFees(wanted)));
-    }
-
-    private static long definitionFees(List<AssetOperation> wanted) {
-        return wanted.stream().filter(Define.class::isInstance).count() * OperationRules.DEFINITION_FEE.mon();
+        return fees.estimate(PaymentReader.DEFAULT_URGENCY, bytes)
+                .filter(advised -> advised.mon() > least.mon() && advised.mon() <= sender.balance())
+                .orElse(least);
     }
 
     /** Distinguishes a repeated request from a different one. Omitted fields count as omitted. It must never change. */

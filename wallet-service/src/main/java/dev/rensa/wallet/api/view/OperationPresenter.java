@@ -56,8 +56,9 @@ public final class OperationPresenter {
         List<AssetViews.WalletOperationView> operations = new ArrayList<>();
         List<AssetViews.WalletOperationView> leftOut = new ArrayList<>();
         List<List<AssetOperation>> parts = order.partsIn(paying);
+        List<AssetOperation> atMost = order.atMost();
         for (int index = 0; index < parts.size(); index++) {
-            AssetOperation wish = order.wanted().get(index);
+            AssetOperation wish = (parts.get(index).isEmpty() ? atMost : order.wanted()).get(index);
             boolean isLeftOut = parts.get(index).isEmpty() && !paying.isEmpty();
             Remark remark = remark(order, index, parts.get(index).isEmpty() ? obstacles : List.of(), isLeftOut);
             (isLeftOut ? leftOut : operations)

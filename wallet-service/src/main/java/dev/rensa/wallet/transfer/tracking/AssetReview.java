@@ -8,6 +8,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetOperation.SetStanding;
 import dev.rensa.wallet.asset.AssetSnapshot;
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.asset.OperationPlanner;
 import dev.rensa.wallet.key.VaultException;
@@ -53,8 +54,10 @@ final class AssetReview {
     /** The transfers to review: if the node lacks the account's next transaction, that one and those behind it. */
     private static List<Transfer> candidates(AccountQueue queue, AccountView view) {
         boolean isBlocked = queue.holderOf(view.pendingNextNonce())
-                .filter(next -> next.order().assets() != null)
-                .filter(next -> next.state() == TransferState.SUBMITTED || next.reasonCode() != null)
+                .filter(next -> !next.paidOperations().isEmpty())
+                .filter(next -> next.reasonCode() == null
+                        ? next.state() == TransferState.SUBMITTED
+                        : Obstacle.isRuleCode(next.reasonCode()))
                 .isPresent();
         List<Transfer> candidates = new ArrayList<>();
         for (Transfer transfer : isBlocked ? queue.underWay() : List.<Transfer>of()) {
@@ -86,6 +89,10 @@ final class AssetReview {
 
             writer.call(network, state -> review(state, seen, snapshot, fillerFee))
                     .ifPresent(replaced::add);
+            if (replaced.isEmpty()) {
+                // The first one stays, so the others only wait for it.
+                break;
+            }
         }
         return replaced;
     }

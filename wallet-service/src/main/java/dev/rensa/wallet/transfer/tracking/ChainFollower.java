@@ -61,6 +61,17 @@ final class ChainFollower {
     /** The status of the best node in the last round. */
     private @Nullable StatusView seen;
 
+    /** The block that was read last. It counts only while it is on the followed chain. */
+    private volatile @Nullable DatedBlock dated;
+
+    private volatile boolean lacksDate;
+
+    private record DatedBlock(long height, BlockHash hash, long timeMillis) {
+        static DatedBlock of(Block block) {
+            return new DatedBlock(block.height(), block.hash(), block.header().timestampMillis());
+        }
+    }
+
     ChainFollower(
             Network network,
             TransferStore store,
@@ -115,12 +126,26 @@ final class ChainFollower {
         return known != null && known.toHex().equals(hash);
     }
 
-    /** The height of a followed block that is dated after a time, if the last round saw one. */
+    /** The height of a followed block whose header is dated after a time, if one is known. */
     OptionalLong heightAfter(long timeMillis) {
-        StatusView status = seen;
-        return status != null && status.tipTimestampMillis() > timeMillis && hasFollowed(status.height(), status.tip())
-                ? OptionalLong.of(status.height())
-                : OptionalLong.empty();
+        DatedBlock block = dated;
+        if (block == null || !block.hash().equals(followed.get(block.height()))) {
+            lacksDate = true;
+            return OptionalLong.empty();
+        }
+        return block.timeMillis() > timeMillis ? OptionalLong.of(block.height()) : OptionalLong.empty();
+    }
+
+    /** Only hashes are stored, so the last block is read again if a deadline needs its time after a restart. */
+    private void readDate(CanonicalChain chain) {
+        if (lacksDate) {
+            lacksDate = false;
+            try {
+                chain.block(height()).ifPresent(block -> dated = DatedBlock.of(block));
+            } catch (UnknownHistoryException e) {
+                LOG.debugf("deadlines wait for the next block: %s", e.getMessage());
+            }
+        }
     }
 
     /** The ledger time in the last round; the end of time if it is unknown. */
@@ -164,6 +189,7 @@ final class ChainFollower {
         }
         if (tip.equals(followed.lastEntry().getValue())) {
             resetDetector.forget();
+            readDate(chain);
             return true;
         }
         FollowedBlock fork = forks.find(chain, status.height(), followed);
@@ -244,6 +270,7 @@ final class ChainFollower {
             }
             parent = block.get().hash();
             blocks.add(block.get());
+            dated = DatedBlock.of(block.get());
             connected.add(new FollowedBlock(height, parent));
             if (connected.size() == MAX_BLOCKS_PER_COMMIT) {
                 if (!recorded.commit(disconnectFrom, connected, blocks, work)) {

@@ -133,13 +133,13 @@ final class NonceGapFiller {
         long requiredFee = requiredFee(fees);
         long maxFee = maxFee(fees, view, queue.reservedForOthers(transfer, view.nextNonce()));
         long least = TransferReplacements.leastFee(transfer);
-        if (requiredFee <= transfer.highestFee()) {
+        if (requiredFee <= transfer.competingFee()) {
             return Optional.empty();
         }
         if (least > maxFee) {
             LOG.debugf(
                     "nodes require %s mon for transfer %s, which offers %s; the limit is %s",
-                    requiredFee, transfer.id(), transfer.highestFee(), maxFee);
+                    requiredFee, transfer.id(), transfer.competingFee(), maxFee);
             return Optional.empty();
         }
         Amount fee = Amount.ofMon(Math.clamp(requiredFee, least, maxFee));

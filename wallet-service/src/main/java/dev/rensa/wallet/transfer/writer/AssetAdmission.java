@@ -64,7 +64,7 @@ final class AssetAdmission {
                 throw new TransferRefusedException(
                         order.describe(plan.obstacles().getFirst()));
             }
-            planned.add(transfer.planned(plan.operations()));
+            planned.add(transfer.ordering(transfer.order().withPlan(plan.operations())));
         }
         return planned;
     }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.wallet.asset.Obstacle;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
@@ -41,12 +42,13 @@ final class LotReservations {
         return sum;
     }
 
-    /** Whether a signed one was refused, or is being cancelled. */
+    /** Whether a signed one was refused by a rule of the ledger, or is a replacement that nodes accept. */
     boolean needsAttention() {
         return transfers.values().stream()
                 .anyMatch(each -> each.state().isUnderWay()
-                        && (each.reasonCode() != null
-                                || !each.signing().former().isEmpty()));
+                        && (each.reasonCode() == null
+                                ? !each.signing().former().isEmpty()
+                                : Obstacle.isRuleCode(each.reasonCode())));
     }
 
     private boolean counts(Transfer transfer) {

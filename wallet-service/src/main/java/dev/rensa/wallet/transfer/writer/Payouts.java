@@ -91,7 +91,7 @@ public final class Payouts {
                 request.requestHash(),
                 state.journal().now(),
                 request.lines(),
-                Funds.cost(request.orders()),
+                Funds.cost(requested.stream().map(Transfer::order).toList()),
                 false,
                 PayoutAsset.of(request.orders()));
         state.journal().commitPayout(store, payout, transitions(requested, payout, request.actor()));

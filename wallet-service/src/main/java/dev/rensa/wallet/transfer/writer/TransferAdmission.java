@@ -2,6 +2,8 @@ package dev.rensa.wallet.transfer.writer;
 
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.AssetSnapshot;
 import dev.rensa.wallet.asset.OpenOperations;
 import dev.rensa.wallet.transfer.Marks;
@@ -42,7 +44,8 @@ final class TransferAdmission {
      */
     Transfer request(TransferRequest request, AccountView view) {
         Transfer transfer = Transfer.requested(journal.nextId(), request, kindOf(request.order()), journal.now());
-        return admit(List.of(transfer), view, request.snapshot()).getFirst();
+        return admit(List.of(transfer), view, request.snapshot(), request.minimumFee())
+                .getFirst();
     }
 
     /**
@@ -63,15 +66,16 @@ final class TransferAdmission {
                     journal.now()));
             line += order.lines();
         }
-        return admit(lines, view, payout.snapshot());
+        return admit(lines, view, payout.snapshot(), payout.minimumFee());
     }
 
     private static String kindOf(Order order) {
         return order.assets() == null ? Transfer.PAYMENT : Transfer.ASSETS;
     }
 
-    private List<Transfer> admit(List<Transfer> requested, AccountView view, @Nullable AssetSnapshot snapshot) {
-        PublicKey sender = requested.getFirst().sender();
+    private List<Transfer> admit(
+            List<Transfer> offered, AccountView view, @Nullable AssetSnapshot snapshot, @Nullable Amount minimumFee) {
+        PublicKey sender = offered.getFirst().sender();
         boolean here = leases.holds(sender);
         AccountQueue queue = journal.open().queue(sender);
         if (here) {
@@ -80,12 +84,13 @@ final class TransferAdmission {
         }
         Funds.requireRoom(
                 journal.open().lines(),
-                requested.stream().mapToInt(each -> each.order().lines()).sum());
-        long cost = cost(requested);
+                offered.stream().mapToInt(each -> each.order().lines()).sum());
         long reservedMon = here
                 ? queue.reservedMon(view.nextNonce())
                 : journal.foreignSpending()
                         .reservedMon(sender, store.reservedMon(journal.network(), sender, view.nextNonce()));
+        List<Transfer> requested = affordable(offered, view.balance() - reservedMon, minimumFee);
+        long cost = cost(requested);
         BooleanSupplier isBehind = () -> here ? !queue.isReconciled() : recognition.isBehind(sender, view);
         if (cost > view.balance() - reservedMon) {
             requirePaidOrPayable(requested, view, reservedMon, isBehind.getAsBoolean());
@@ -100,6 +105,18 @@ final class TransferAdmission {
             journal.foreignSpending().add(sender, cost, admitted);
         }
         return admitted;
+    }
+
+    /** A fee that the wallet chose must not be the reason for a refusal. */
+    private static List<Transfer> affordable(List<Transfer> offered, long availableMon, @Nullable Amount minimumFee) {
+        if (minimumFee == null || cost(offered) <= availableMon) {
+            return offered;
+        }
+        return offered.stream()
+                .map(each -> each.ordering(each.order()
+                        .withFee(
+                                AssetOrder.leastFee(each.order().requireAssets().wanted(), minimumFee))))
+                .toList();
     }
 
     private OpenOperations reservedLots(AccountQueue queue, AssetSnapshot snapshot) {

@@ -124,13 +124,13 @@ public final class TransferReplacements {
             throw new TransferRefusedException(
                     WalletProblem.FEE_NOT_RAISED,
                     "the fee must be at least " + least + " mon: a replacement must pay a tenth more than the current "
-                            + current.highestFee() + " mon");
+                            + current.competingFee() + " mon");
         }
     }
 
     /** Minimum fee in mon to replace a transfer's transactions. Adding 1 mon to it never overflows. */
     public static long leastFee(Transfer transfer) {
-        long fee = transfer.highestFee();
+        long fee = transfer.competingFee();
         long more = Math.max(1, Math.ceilDiv(fee, REPLACEMENT_SHARE));
         return fee > Long.MAX_VALUE - 1 - more ? Long.MAX_VALUE - 1 : fee + more;
     }
