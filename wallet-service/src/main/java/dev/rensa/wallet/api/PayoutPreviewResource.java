@@ -79,7 +79,7 @@ public class PayoutPreviewResource {
         return new Preview(lines.stream().map(line -> view(line, decimals)).toList());
     }
 
-    private static PreviewLine view(PayoutReader.Line line, int decimals) {
+    static PreviewLine view(PayoutReader.Line line, int decimals) {
         RequestBodies.NewTransfer row = line.transfer();
         JsonNode text = row.coins() == null ? row.quantity() : row.coins();
         BigDecimal written = text == null ? BigDecimal.ZERO : new BigDecimal(text.asText());
