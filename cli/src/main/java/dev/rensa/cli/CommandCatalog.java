@@ -118,9 +118,9 @@ final class CommandCatalog {
             statuses.put(Integer.toString(status.number()), status.meaning());
         }
         root.usageMessage()
-                .description(
-                        "Pays, issues points and reads the books of a Rensa wallet service. RENSA_WALLET_URL names the service,"
-                                + " and RENSA_API_KEY holds the key. Every command has --help and --json.")
+                .description("Pays, issues points and reads the books of a Rensa wallet service."
+                        + " RENSA_WALLET_URL names the service,"
+                        + " and RENSA_API_KEY holds the key. Every command has --help and --json.")
                 .footer("wallet create hanako", "pay 1.5 --from cafe --to hanako", "completion > ~/.rensa-completion")
                 .exitCodeListHeading("%nExit statuses:%n")
                 .exitCodeList(statuses);

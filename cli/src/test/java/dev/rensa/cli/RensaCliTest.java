@@ -124,6 +124,8 @@ class RensaCliTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         401 | {'code':'credentials-refused'}                              | 1 | does not accept the key in RENSA_API_KEY
         422 | {'code':'day-limit','detail':'it exceeds 150000000 mon'}    | 1 | It exceeds 1.5 RNS.
+        404 | {'code':'not-found','detail':'see /q/openapi'}              | 2 | is not a wallet service
+        404 | {'code':'not-found','detail':'its blocks are mined'}        | 1 | Its blocks are mined.
         202 | {'id':'p1','state':'expired'}                               | 1 | ended unpaid
         503 | {'code':'no-node','detail':'no node answers'}               | 3 | cannot do this now: no node answers
         202 | {'id':'p1','state':'submitted','idempotencyKey':'k1'}       | 4 | --idempotency-key k1

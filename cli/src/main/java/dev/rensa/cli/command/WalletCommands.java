@@ -69,7 +69,8 @@ public final class WalletCommands {
             terminal.note(
                     wallet.mnemonic().isPresent()
                             ? "Its recovery words are in " + wordsFile + ". Whoever has them can spend everything."
-                            : "No words were written, because only the first creation has them. A backup of the service has the keys.");
+                            : "No words were written, because only the first creation has them."
+                                    + " A backup of the service has the keys.");
         }
         JsonObject result = wallet.json().with("mnemonic", null).with("created", !exists);
         if (coins != null) {

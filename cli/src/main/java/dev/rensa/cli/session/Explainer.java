@@ -16,6 +16,7 @@ import dev.rensa.client.receipt.UnprovenReceiptException;
 import dev.rensa.client.view.Payment;
 import dev.rensa.client.view.PaymentApproval;
 import dev.rensa.client.view.PayoutSummary;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,23 +52,27 @@ public final class Explainer {
 
     private CommandFailure refused(RefusalException refusal) {
         String detail = Display.sentence(plain(refusal.detail()));
+        // Other answers with the code not-found are a node's, which the wallet passes on.
+        if (Set.of("", "not-acceptable").contains(refusal.code())
+                || (refusal.status() == 404 && detail.contains("/q/openapi"))) {
+            return new CommandFailure(
+                    ExitStatus.USAGE,
+                    "no-wallet",
+                    session.url() + " is not a wallet service, or one that is too old for this command."
+                            + " Check --wallet-url and RENSA_WALLET_URL.");
+        }
         String message = switch (refusal.code()) {
-            case "", "not-acceptable" ->
-                session.url() + " is not a Rensa wallet (HTTP " + refusal.status()
-                        + "). Check --wallet-url and RENSA_WALLET_URL.";
-            case "not-found" ->
-                session.url()
-                        + " is not a wallet, or its version is too old for this command. Check --wallet-url and RENSA_WALLET_URL.";
             case "credentials-required" ->
                 "This wallet needs a key. Put it into the environment variable RENSA_API_KEY.";
             case "credentials-refused" ->
-                "The wallet does not accept the key in RENSA_API_KEY. It is mistyped, revoked, or for another wallet service.";
+                "The wallet does not accept the key in RENSA_API_KEY."
+                        + " It is mistyped, revoked, or for another wallet service.";
             case "idempotency-key-reused" ->
                 "This --idempotency-key belongs to a different request. Repeat that one unchanged, or choose a new key.";
             default -> (detail + " " + wayOut(refusal.code())).strip();
         };
         ExitStatus status = refusal.status() == 400 ? ExitStatus.USAGE : ExitStatus.REFUSED;
-        return new CommandFailure(status, refusal.code().isEmpty() ? "no-wallet" : refusal.code(), message);
+        return new CommandFailure(status, refusal.code(), message);
     }
 
     /** The wallet writes for programmers: in mon, and with the names of fields and the positions of operations. */

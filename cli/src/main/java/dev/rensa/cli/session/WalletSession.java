@@ -126,7 +126,8 @@ public final class WalletSession {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "no-assets",
-                    "This network has no assets, because it mines or still has rules 1. Start a new one with `./rensa reset`"
+                    "This network has no assets, because it mines or still has rules 1."
+                            + " Start a new one with `./rensa reset`"
                             + " and `./rensa up --quorum 4`, or upgrade a quorum network with "
                             + terminal.command("validators arm") + ".");
         }

@@ -20,6 +20,7 @@ public record Tutorial(String text) {
 
     private static final Path ROOT = Path.of(System.getProperty("rensa.root"));
     private static final Pattern STEP = Pattern.compile("(?s)```sh\\n(.*?)```(?:\\n\\n```text\\n(.*?)```)?");
+    private static final List<String> LINKED = List.of("rensa", "cli", "examples", "helm");
     private static final String NEXT = "@@ next block\n";
     private static final String FAILED = "@@ a command failed\n";
 
@@ -60,13 +61,13 @@ public record Tutorial(String text) {
      * @param preparation shell commands that come first
      */
     public void play(Path folder, Path home, String preparation) throws IOException {
-        for (String name : List.of("rensa", "cli", "examples", "helm")) {
+        for (String name : LINKED) {
             Files.createSymbolicLink(folder.resolve(name), ROOT.resolve(name));
         }
         Path script = Files.writeString(folder.resolve("tutorial.sh"), """
             cd "$(dirname "$0")" || exit
             trap 'printf "%s"' ERR
-            trap 'kill $(jobs -p) 2>/dev/null' EXIT
+            trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
             %s
             %s""".formatted(
                         FAILED,
@@ -83,6 +84,9 @@ public record Tutorial(String text) {
                 .run("bash", script.toString())
                 .output();
         System.out.println(output);
+        for (String name : LINKED) {
+            Files.delete(folder.resolve(name));
+        }
         List<String> outputs = List.of(output.split(NEXT, -1));
         assertThat(blocks()).isNotEmpty().hasSize(outputs.size() - 1);
         for (int index = 0; index < blocks().size(); index++) {
