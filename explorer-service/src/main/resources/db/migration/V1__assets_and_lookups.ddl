@@ -70,21 +70,21 @@ CREATE TABLE asset_transaction (
     PRIMARY KEY (symbol, place)
 ) ${by_key};
 
--- Who takes part in an operation, and with whom. account and other are the first eight bytes of keys, memo those of the
--- memo's hash (0 without a memo). moves is 1 if a lot of the account changes.
+-- Who takes part in an operation, and with whom. Keys are whole, because a sender can name a recipient with any first
+-- bytes. moves is 1 if a lot of the account changes.
 CREATE TABLE asset_party (
-    account BIGINT  NOT NULL,
+    account BYTEA   NOT NULL,
     symbol  TEXT    NOT NULL,
     place   BIGINT  NOT NULL,
-    other   BIGINT  NOT NULL,
-    memo    BIGINT  NOT NULL,
+    other   BYTEA   NOT NULL,
+    memo    BYTEA   NOT NULL,
     moves   INTEGER NOT NULL,
     PRIMARY KEY (account, symbol, place, other, memo, moves)
 ) ${by_key};
 
 CREATE INDEX asset_party_by_place ON asset_party (account, place);
 CREATE INDEX asset_party_by_other ON asset_party (account, other, place);
-CREATE INDEX asset_party_by_memo ON asset_party (account, memo, place) WHERE memo <> 0;
+CREATE INDEX asset_party_by_memo ON asset_party (account, memo, place) WHERE length(memo) > 0;
 
 CREATE TABLE operation_memo (
     memo  BYTEA  NOT NULL,

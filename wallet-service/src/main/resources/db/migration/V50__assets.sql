@@ -8,14 +8,14 @@ ALTER TABLE received_payment ADD COLUMN operations TEXT;
 ALTER TABLE transfer ADD COLUMN obstacles TEXT;
 ALTER TABLE transfer ADD COLUMN left_out INTEGER;
 
--- The operations of a request, for the filters of lists.
+-- The operations of a request, for the filters of lists. An operation has a row for each account that it names.
 CREATE TABLE transfer_operation (
     transfer_id  CHAR(32) NOT NULL REFERENCES transfer (id),
     position     INTEGER  NOT NULL,
     asset        CHAR(64) NOT NULL,
     counterparty CHAR(64) NOT NULL,
     memo         TEXT     NOT NULL,
-    PRIMARY KEY (transfer_id, position)
+    PRIMARY KEY (transfer_id, position, counterparty)
 );
 
 CREATE TABLE received_operation (

@@ -4,6 +4,8 @@
 CREATE INDEX transfer_by_memo ON transfer (memo, id) WHERE memo <> '';
 CREATE INDEX transfer_by_recipient ON transfer (substr(recipient, 1, 8), id);
 CREATE INDEX transfer_by_any_key ON transfer (idempotency_key) WHERE idempotency_key IS NOT NULL;
+CREATE INDEX transfer_by_former_key ON transfer (former_key, id) WHERE former_key IS NOT NULL;
+CREATE INDEX payout_by_any_key ON payout (COALESCE(former_key, idempotency_key), wallet_id);
 CREATE INDEX transfer_unpaid ON transfer (id) WHERE state IN ('failed', 'replaced', 'expired');
 
 CREATE INDEX operation_by_memo ON transfer_operation (memo, transfer_id) WHERE memo <> '';

@@ -39,6 +39,7 @@ public final class StartTraining {
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
         wallet.createContext("/", exchange -> {
             try (exchange) {
+                exchange.getResponseHeaders().add("Preference-Applied", "handling=strict");
                 exchange.sendResponseHeaders(200, ANSWER.length);
                 exchange.getResponseBody().write(ANSWER);
             }

@@ -46,7 +46,9 @@ public final class WalletDirectory {
 
     /** The wallet with this reference. */
     public Optional<RensaWallet> find(String reference) {
-        return list("reference", reference).items().stream().findFirst();
+        return list("reference", reference).items().stream()
+                .filter(wallet -> wallet.reference().equals(Optional.of(reference)))
+                .findFirst();
     }
 
     /** The wallets with exactly this label, oldest first. */

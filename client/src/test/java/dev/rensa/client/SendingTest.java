@@ -163,6 +163,20 @@ class SendingTest {
     }
 
     @Test
+    void shouldTrustAFilteredListOnlyIfTheWalletConfirmsTheFilter() {
+        String oldest = "{'wallets':[{'id':'oldest'}]}";
+        wallet.answers(answer(200, oldest));
+        assertThatThrownBy(() -> impatient.wallets().getOrCreate("customer-1234"))
+                .isInstanceOf(WalletUnavailableException.class)
+                .hasMessageContaining("older than this library");
+        assertThat(impatient.wallets().list().items()).hasSize(1);
+
+        wallet.answers(answer(200, oldest, "Preference-Applied", "wait=1, handling=strict"));
+        assertThat(impatient.wallets().labelled("shop").items()).hasSize(1);
+        assertThat(impatient.wallets().find("customer-1234")).isEmpty();
+    }
+
+    @Test
     void shouldReturnOnlyAFinalPaymentFromAWait() {
         wallet.answers(payment("failed"));
         assertThatThrownBy(order::sendAndWait)
@@ -212,8 +226,8 @@ class SendingTest {
     @Test
     void shouldReadPagesOnlyWhenTheyAreReached() {
         wallet.answers(
-                answer(200, "{'transfers':[{'id':'3'}],'next':'3'}"),
-                answer(200, "{'transfers':[{'id':'2'}],'next':'2'}"));
+                answer(200, "{'transfers':[{'id':'3'}],'next':'3'}", "Preference-Applied", "handling=strict"),
+                answer(200, "{'transfers':[{'id':'2'}],'next':'2'}", "Preference-Applied", "handling=strict"));
 
         assertThat(rensa.payments()
                         .sent(Where.any().memo("a&b +連"))

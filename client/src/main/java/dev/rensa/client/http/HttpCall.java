@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable request to the wallet. */
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
 
     private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
+    /** A parameter besides those of paging and events, which every version of the wallet knows. */
+    private static final Pattern NEWER_PARAMETER = Pattern.compile("[?&](?!(?:limit|before|types|wallet)=)");
 
     final String method;
     final String target;
@@ -112,6 +116,11 @@ public final class HttpCall {
     public String toString() {
         int query = target.indexOf('?');
         return method + " " + (query < 0 ? target : target.substring(0, query));
+    }
+
+    /** Whether an older wallet could ignore a parameter, and answer with other data than was asked for. */
+    boolean needsStrictHandling() {
+        return onlyReads() && NEWER_PARAMETER.matcher(target).find();
     }
 
     boolean onlyReads() {

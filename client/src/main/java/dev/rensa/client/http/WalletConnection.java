@@ -6,6 +6,7 @@ import dev.rensa.client.error.WalletUnavailableException;
 import dev.rensa.client.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class WalletConnection implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final String STRICT = "handling=strict";
 
     private final URI base;
     private final Supplier<Map<String, String>> credentials;
@@ -176,11 +179,14 @@ public final class WalletConnection implements AutoCloseable {
             throw new IllegalStateException("this client of Rensa is closed");
         }
         CompletableFuture<HttpResponse<Attempt<T>>> answer = http.sendAsync(request(call), head -> {
-            if (head.statusCode() / 100 == 2) {
+            boolean succeeded = head.statusCode() / 100 == 2;
+            if (succeeded && (!call.needsStrictHandling() || wasStrict(head.headers()))) {
                 return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);
             }
             return HttpResponse.BodySubscribers.mapping(HttpResponse.BodySubscribers.ofByteArray(), body -> () -> {
-                throw FailedAttempt.answered(head.statusCode(), head.headers(), body);
+                throw succeeded
+                        ? FailedAttempt.unconfirmed(base)
+                        : FailedAttempt.answered(head.statusCode(), head.headers(), body);
             });
         });
         try {
@@ -198,6 +204,12 @@ public final class WalletConnection implements AutoCloseable {
         }
     }
 
+    private static boolean wasStrict(HttpHeaders headers) {
+        return headers.allValues("Preference-Applied").stream()
+                .flatMap(header -> Stream.of(header.split(",", -1)))
+                .anyMatch(preference -> preference.strip().equalsIgnoreCase(STRICT));
+    }
+
     private HttpRequest request(HttpCall call) {
         long seconds = call.waiting.toSeconds();
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + call.target))
@@ -207,7 +219,7 @@ public final class WalletConnection implements AutoCloseable {
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofByteArray(call.body))
                 .header("Accept", "application/json, application/problem+json")
-                .header("Prefer", seconds > 0 ? "handling=strict, wait=" + seconds : "handling=strict");
+                .header("Prefer", seconds > 0 ? STRICT + ", wait=" + seconds : STRICT);
         credentials.get().forEach((name, value) -> request.header(name, HttpCall.requirePrintable(value, "the key")));
         call.headers.forEach(request::setHeader);
         return request.build();

@@ -19,12 +19,13 @@ import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
@@ -45,9 +46,20 @@ final class AssetIndexWriter {
     private final LotWriter lots;
     private final Map<AssetId, Optional<String>> symbols = new HashMap<>();
 
-    private record Party(long account, String symbol, long place, long other, long memo, boolean moves) {}
+    private record Party(PublicKey account, String symbol, long place, PublicKey other, String memo, boolean moves) {
 
-    private record Named(String name, long place) {}
+        static final Comparator<Party> ORDER = Comparator.comparing(Party::account)
+                .thenComparing(Party::symbol)
+                .thenComparingLong(Party::place)
+                .thenComparing(Party::other)
+                .thenComparing(Party::memo)
+                .thenComparing(Party::moves);
+    }
+
+    private record Named(String name, long place) {
+
+        static final Comparator<Named> ORDER = Comparator.comparing(Named::name).thenComparingLong(Named::place);
+    }
 
     /** What one block adds. The changes of lots are grouped by symbol. */
     private record BlockRows(
@@ -157,7 +169,9 @@ final class AssetIndexWriter {
     }
 
     private BlockRows rowsOf(long height, List<Transaction> transactions) throws SQLException {
-        BlockRows rows = new BlockRows(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        // The sets are sorted, because a sender can choose memos whose hash codes collide.
+        BlockRows rows = new BlockRows(
+                new HashMap<>(), new TreeSet<>(Party.ORDER), new TreeSet<>(Named.ORDER), new TreeSet<>(Named.ORDER));
         for (int position = 0; position < transactions.size(); position++) {
             PublicKey sender = transactions.get(position).sender();
             long place = Place.of(height, position);
@@ -187,7 +201,13 @@ final class AssetIndexWriter {
         sql.batch(
                 statement.apply("asset_party", "account, symbol, place, other, memo, moves"),
                 rows.parties(),
-                it -> Sql.values(it.account(), it.symbol(), it.place(), it.other(), it.memo(), it.moves() ? 1 : 0));
+                it -> Sql.values(
+                        it.account().toBytes(),
+                        it.symbol(),
+                        it.place(),
+                        it.other().toBytes(),
+                        Rows.utf8(it.memo()),
+                        it.moves() ? 1 : 0));
         sql.batch(
                 statement.apply("asset_transaction", "symbol, place"),
                 rows.assets(),
@@ -206,17 +226,11 @@ final class AssetIndexWriter {
                 .toList();
         List<PublicKey> holders =
                 LotChange.of(operation, sender).stream().map(LotChange::holder).toList();
-        long memo = Rows.memoOrder(operation.memo());
         return accounts.stream()
                 .flatMap(account -> accounts.stream()
                         .filter(other -> accounts.size() == 1 || !other.equals(account))
-                        .map(other -> new Party(
-                                Rows.order(account),
-                                symbol,
-                                place,
-                                Rows.order(other),
-                                memo,
-                                holders.contains(account))))
+                        .map(other ->
+                                new Party(account, symbol, place, other, operation.memo(), holders.contains(account))))
                 .toList();
     }
 

@@ -108,19 +108,19 @@ final class EntryQuery {
     private void addOperations(
             String condition, @Nullable String symbol, @Nullable String memo, @Nullable PublicKey other) {
         StringBuilder from = new StringBuilder("asset_party WHERE account = ?").append(condition);
-        List<Object> parameters = new ArrayList<>(List.of(Rows.order(key)));
+        List<Object> parameters = new ArrayList<>(List.of(key.toBytes()));
         if (symbol != null) {
             // The expression keeps the database from preferring the index of symbols, which selects less.
             from.append(memo == null && other == null ? " AND symbol = ?" : " AND symbol || '' = ?");
             parameters.add(symbol);
         }
         if (memo != null) {
-            from.append(" AND memo <> 0 AND memo = ?");
-            parameters.add(Rows.memoOrder(memo));
+            from.append(" AND length(memo) > 0 AND memo = ?");
+            parameters.add(Rows.utf8(memo));
         }
         if (other != null) {
             from.append(" AND other = ?");
-            parameters.add(Rows.order(other));
+            parameters.add(other.toBytes());
         }
         sources.add(new Source(from.toString(), parameters));
     }

@@ -8,11 +8,9 @@ import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Bytes32;
 import dev.rensa.protocol.crypto.PublicKey;
-import dev.rensa.protocol.crypto.Sha256;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.work.Work;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -87,10 +85,5 @@ final class Rows {
 
     static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Eight bytes of a memo's hash; 0 only for no memo. */
-    static long memoOrder(String memo) {
-        return memo.isEmpty() ? 0 : ByteBuffer.wrap(Sha256.hash(utf8(memo))).getLong() | 1;
     }
 }

@@ -22,7 +22,7 @@ final class IgnoredParameters {
     private IgnoredParameters() {}
 
     /**
-     * Names them in a response header.
+     * Names them in a response header, or confirms to a strict request that there are none.
      *
      * @throws ProblemException if the request prefers strict handling
      */
@@ -32,10 +32,15 @@ final class IgnoredParameters {
                 .filter(given -> declared.stream().noneMatch(given::equalsIgnoreCase))
                 .limit(MAX_NAMES)
                 .toList();
+        boolean isStrict = PreferHeader.isStrict(context.request());
         if (ignored.isEmpty()) {
+            if (isStrict) {
+                // An older version ignores the preference too, so a client needs this confirmation.
+                PreferHeader.confirm(context.request(), PreferHeader.STRICT);
+            }
             return;
         }
-        if (PreferHeader.isStrict(context.request())) {
+        if (isStrict) {
             throw QueryRules.undeclared(ignored.getFirst(), declared);
         }
         context.response()

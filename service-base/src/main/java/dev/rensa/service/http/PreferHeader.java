@@ -15,7 +15,7 @@ public final class PreferHeader {
     public static final String STRICT = "handling=strict";
 
     /** The response header that names the preferences which were followed. */
-    public static final String APPLIED = "Preference-Applied";
+    private static final String APPLIED = "Preference-Applied";
 
     private PreferHeader() {}
 
@@ -32,6 +32,11 @@ public final class PreferHeader {
                 .findFirst()
                 .filter(parts -> parts.length == 2)
                 .map(parts -> parts[1].replace("\"", "").strip().toLowerCase(Locale.ROOT));
+    }
+
+    /** Names a preference as followed. A header of a JAX-RS response would replace those that were named before. */
+    public static void confirm(HttpServerRequest request, String preference) {
+        request.response().headers().add(APPLIED, preference);
     }
 
     static boolean isStrict(HttpServerRequest request) {

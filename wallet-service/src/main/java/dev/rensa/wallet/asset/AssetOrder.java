@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,13 @@ public record AssetOrder(
         return OperationView.holderOf(operation)
                 .or(() -> OperationView.recipientOf(operation))
                 .orElse(sender);
+    }
+
+    /** All accounts that an operation concerns. A reclaim has two: the holder and the recipient. */
+    public static List<PublicKey> counterparties(AssetOperation operation, PublicKey sender) {
+        return Stream.concat(Stream.of(counterparty(operation, sender)), OperationView.recipientOf(operation).stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the operations of a transaction carry out this order, with whatever lots. */

@@ -45,7 +45,14 @@ public record AssetSnapshot(
         List<LotKey> expired) {
 
     /** One day of an asset. */
-    public record AssetDay(AssetId asset, Day day) {}
+    public record AssetDay(AssetId asset, Day day) implements Comparable<AssetDay> {
+
+        /** A hash map needs an order to stay fast with colliding keys. */
+        @Override
+        public int compareTo(AssetDay other) {
+            return asset.equals(other.asset) ? day.compareTo(other.day) : asset.compareTo(other.asset);
+        }
+    }
 
     /** The state that is left for a request after those that wait before it. */
     StateReader after(OpenOperations open) {

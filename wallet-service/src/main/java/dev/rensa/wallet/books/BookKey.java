@@ -4,6 +4,7 @@ import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.state.LotKey;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param asset null for coins
  */
-public record BookKey(PublicKey account, @Nullable AssetId asset, Day lastDay) {
+public record BookKey(PublicKey account, @Nullable AssetId asset, Day lastDay) implements Comparable<BookKey> {
+
+    private static final Comparator<BookKey> ORDER = Comparator.comparing(BookKey::account)
+            .thenComparing(BookKey::asset, Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(BookKey::lastDay);
+
+    /** A hash map needs an order to stay fast when a sender chooses colliding keys. */
+    @Override
+    public int compareTo(BookKey other) {
+        return ORDER.compare(this, other);
+    }
 
     static BookKey ofCoins(PublicKey account) {
         return new BookKey(account, null, Day.NEVER);

@@ -49,7 +49,7 @@ public interface BookStore {
     /** Accounts of which it is unknown whether they have a past, the oldest first. */
     List<NewAccount> unchecked(int limit);
 
-    /** Covers the unused accounts at once, and lets the others wait for a search. */
+    /** Covers the unused accounts at once, and lets the others wait for a search. An account with books is never unused. */
     void check(BookProgress progress, List<PublicKey> unused, List<PublicKey> used);
 
     /** Begins a search for the accounts that wait; false if none does. */

@@ -126,6 +126,11 @@ public final class Bookkeeper {
             // Wallets that are generated from now on still get books.
             long first = chain.firstReadable(tip.height() + 1, followed.height());
             Optional<Block> block = first > followed.height() ? Optional.empty() : chain.block(first);
+            if (!chain.everyNodeAnswered()) {
+                // A skip costs the coverage of every account.
+                throw new NodeUnavailableException(
+                        "block " + (tip.height() + 1) + " may be on a node that does not answer", e);
+            }
             store.skipTo(progress, tip.then(block.orElseThrow(() -> e)));
         }
         return true;

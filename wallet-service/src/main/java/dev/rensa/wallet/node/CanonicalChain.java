@@ -31,14 +31,26 @@ public final class CanonicalChain {
     /** Highest block that the best node was seen to lack; it lacks all below, too. */
     private long lackedUpTo;
 
+    private boolean everyNodeAnswered;
+
     /**
      * Creates a reader.
      *
      * @param others nodes of the same network, on whatever branch
      */
     public CanonicalChain(Node best, List<Node> others) {
+        this(best, others, true);
+    }
+
+    CanonicalChain(Node best, List<Node> others, boolean hasEveryNode) {
+        this.everyNodeAnswered = hasEveryNode;
         this.best = best;
         this.others = List.copyOf(others);
+    }
+
+    /** False if a block that was not found may be on a node that could not be asked. */
+    public boolean everyNodeAnswered() {
+        return everyNodeAnswered;
     }
 
     public StatusView status() {
@@ -154,10 +166,11 @@ public final class CanonicalChain {
                 .findFirst();
     }
 
-    private static Optional<Block> blockOf(Node other, long height) {
+    private Optional<Block> blockOf(Node other, long height) {
         try {
             return other.block(height);
         } catch (NodeUnavailableException e) {
+            everyNodeAnswered = false;
             return Optional.empty();
         }
     }

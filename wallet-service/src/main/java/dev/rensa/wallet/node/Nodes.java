@@ -137,9 +137,12 @@ public final class Nodes {
                     case LAGGING, OTHER_BRANCH -> true;
                     case IN_USE, OTHER_NETWORK, SAME_NODE, UNREACHABLE -> false;
                 });
-        return Optional.of(new CanonicalChain(
-                usable.getFirst(),
-                Stream.concat(usable.stream().skip(1), behind).toList()));
+        List<Node> others = Stream.concat(usable.stream().skip(1), behind).toList();
+        boolean hasEveryNode = source.get().stream()
+                .filter(node -> !node.equals(usable.getFirst()) && !others.contains(node))
+                .map(node -> healthOf(node).state())
+                .allMatch(state -> state == NodeState.OTHER_NETWORK || state == NodeState.SAME_NODE);
+        return Optional.of(new CanonicalChain(usable.getFirst(), others, hasEveryNode));
     }
 
     /** The result of the last request to a node. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one row per operation of new transfers and received payments. Lists find them by these rows. */
+/** Writes the operations of new transfers and received payments. Lists find them by these rows. */
 final class OperationRows {
 
     private static final String COLUMNS = "position, asset, counterparty, memo";
@@ -29,8 +29,9 @@ final class OperationRows {
             }
             for (int position = 0; position < order.wanted().size(); position++) {
                 AssetOperation operation = order.wanted().get(position);
-                PublicKey counterparty = AssetOrder.counterparty(operation, transfer.sender());
-                rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
+                for (PublicKey counterparty : AssetOrder.counterparties(operation, transfer.sender())) {
+                    rows.add(Sql.values(transfer.id().value(), values(position, operation, counterparty)));
+                }
             }
         }
         sql.batch(Sql.insert("transfer_operation", "transfer_id, " + COLUMNS), rows, row -> row);

@@ -2,6 +2,7 @@ package dev.rensa.wallet.api;
 
 import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.when;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
@@ -64,6 +65,13 @@ class PreferencesApiTest {
                 .then()
                 .header("Preference-Applied", "wait=1")
                 .body("state", equalTo("submitted"));
+
+        String payout = accepted(post("payouts", "none", "{\"lines\":[" + PAYMENT + "]}"))
+                .extract()
+                .path("id");
+        Response both = given().header("Prefer", "handling=strict, wait=1")
+                .get("/wallets/faucet/payouts/" + payout + "?limit=1");
+        assertThat(both.headers().getValues("Preference-Applied")).containsExactly("handling=strict", "wait=1");
     }
 
     @Test
@@ -73,6 +81,10 @@ class PreferencesApiTest {
                 .statusCode(200)
                 .header("Rensa-Ignored-Parameters", "colour, %E8%89%B2");
         when().get("/wallets?limit=1").then().header("Rensa-Ignored-Parameters", nullValue());
+        given().header("Prefer", "handling=strict")
+                .get("/wallets?limit=1")
+                .then()
+                .header("Preference-Applied", "handling=strict");
         given().header("Prefer", "Handling=\"Strict\"; x")
                 .get("/wallets?limit=1&colour=red")
                 .then()

@@ -60,7 +60,7 @@ class SchemaTest {
                         Map.entry("V45__former_chain.sql", -2101570768),
                         Map.entry("V46__requested_transfers.sql", 865126442),
                         Map.entry("V47__reconciliation.sql", -922059857),
-                        Map.entry("V50__assets.sql", -1880205890),
+                        Map.entry("V50__assets.sql", 2089960105),
                         Map.entry("V60__key_wallets.sql", 2127537797),
                         Map.entry("V61__asset_policies.sql", -1186531309));
     }

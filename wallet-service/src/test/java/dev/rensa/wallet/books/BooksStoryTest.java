@@ -66,7 +66,7 @@ class BooksStoryTest {
 
     @BeforeEach
     void open() {
-        open(directory);
+        open(directory, node);
     }
 
     @AfterEach
@@ -116,7 +116,7 @@ class BooksStoryTest {
         chain.mine();
         byte[] backup = bench.backup("correct horse battery staple");
         bench.close();
-        open(Files.createDirectory(directory.resolve("next")));
+        open(Files.createDirectory(directory.resolve("next")), node);
         catchUp();
         bench.restore(backup, "correct horse battery staple");
         catchUp();
@@ -170,6 +170,8 @@ class BooksStoryTest {
 
     @Test
     void shouldRefuseWhatDependsOnBlocksThatNoNodeHas() {
+        // With assets, a watched account never counts as unused.
+        chain.setRules(1);
         Account faucet = bench.faucet();
         chain.mine(3);
         node.joinFromSnapshot();
@@ -185,6 +187,46 @@ class BooksStoryTest {
         assertThat(kinds(shop)).containsExactly("payment");
         assertThat(kinds(unused)).isEmpty();
         assertRefused(faucet, WalletProblem.HISTORY_MISSING);
+    }
+
+    @Test
+    void shouldNotSkipBlocksThatASilentNodeMayHave() throws IOException {
+        FakeNode full = new FakeNode("http://full", chain);
+        bench.close();
+        open(Files.createDirectory(directory.resolve("two")), node, full);
+        Account faucet = bench.faucet();
+        catchUp();
+        chain.mine(3);
+        node.joinFromSnapshot();
+        chain.mine();
+        bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
+        BookStore store = new JdbcBookStore(bench.database());
+
+        full.setDown(true);
+        bookkeeper.round();
+        bench.nodes().refresh();
+        bookkeeper.round();
+        assertThat(store.progress(chain.network()).orElseThrow().tip().height()).isZero();
+
+        full.setDown(false);
+        bench.nodes().refresh();
+        catchUp();
+        assertThat(kinds(faucet)).containsExactly("allocation");
+    }
+
+    @Test
+    void shouldNotCoverAnAccountWithBooksThatLooksUnusedAfterASkip() {
+        PublicKey booked = bench.faucet().key();
+        bench.wallets().watch("unused", List.of(OTHER));
+        catchUp();
+        BookStore store = new JdbcBookStore(bench.database());
+        store.skipTo(
+                store.progress(chain.network()).orElseThrow(),
+                store.blockUpTo(0).then(chain.mine()));
+
+        store.check(store.progress(chain.network()).orElseThrow(), List.of(booked, OTHER), List.of());
+
+        assertThat(store.covered(List.of(booked, OTHER), false)).containsExactly(OTHER);
     }
 
     @Test
@@ -219,8 +261,8 @@ class BooksStoryTest {
                 .containsExactly("issue 100 100", "issue 5 105", "reclaim -30 75", "expiry -70 5");
     }
 
-    private void open(Path home) {
-        bench = new WalletBench(database(home), home, chain, List.of(node));
+    private void open(Path home, FakeNode... nodes) {
+        bench = new WalletBench(database(home), home, chain, List.of(nodes));
         BookStore store = new JdbcBookStore(bench.database());
         bookkeeper = new Bookkeeper(bench.nodes(), store);
         books = new Books(

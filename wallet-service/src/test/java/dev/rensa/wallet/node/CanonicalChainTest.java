@@ -95,6 +95,7 @@ class CanonicalChainTest {
     @Test
     void shouldNotBelieveThatATransactionIsAbsentWhereTheOtherNodeHasNoBlocksYet() {
         FakeChain behind = FakeChain.development();
+        behind.fund(early.sender(), 100);
         behind.recall(chain.blocks().subList(0, 8));
         CanonicalChain reader = new CanonicalChain(joined, List.of(new FakeNode("http://behind", behind)));
 
@@ -105,6 +106,7 @@ class CanonicalChainTest {
     @Test
     void shouldAskNodesThatLagForOldBlocks() {
         FakeChain behind = FakeChain.development();
+        behind.fund(early.sender(), 100);
         behind.recall(chain.blocks().subList(0, 8));
         behind.addWork(-1_000_000);
         FakeNode slow = new FakeNode("http://slow", behind);

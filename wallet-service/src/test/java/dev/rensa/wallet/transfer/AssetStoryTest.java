@@ -16,11 +16,14 @@ import dev.rensa.protocol.transaction.AssetOperation.Reclaim;
 import dev.rensa.protocol.transaction.AssetOperation.Redeem;
 import dev.rensa.protocol.transaction.AssetOperation.Send;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.books.BookPeriod;
 import dev.rensa.wallet.api.view.EventViews;
 import dev.rensa.wallet.api.view.Presenter;
+import dev.rensa.wallet.asset.AssetChoice;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.asset.Validity;
+import dev.rensa.wallet.books.PaymentFilter;
 import dev.rensa.wallet.fixture.AssetClient;
 import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.FakeNode;
@@ -230,6 +233,11 @@ class AssetStoryTest {
         };
         var _ = requests.get();
         awaitAllEnded();
+        PaymentFilter toRecipient = new PaymentFilter(
+                chain.network(), List.of(), AssetChoice.EVERYTHING, null, null, FROZEN, BookPeriod.ALWAYS);
+        assertThat(new JdbcPaymentLists(wallet.database()).transfers(toRecipient, null, true, null, 9))
+                .as("the recipient of a reclaim is a counterparty")
+                .hasSize(1);
         wallet.close();
         wallet = new WalletBench(earlier, directory, chain, List.of(node));
         client = new AssetClient(wallet, holder);

@@ -11,6 +11,7 @@ import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
+import dev.rensa.service.books.CsvTable;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -101,9 +102,8 @@ public class HistoryCsv {
                 + "\r\n";
     }
 
-    /** A leading apostrophe prevents spreadsheets from evaluating a field as a formula. */
+    /** This table has quotes around an empty memo too. */
     static String quoted(String memo) {
-        boolean formula = !memo.isEmpty() && "=+-@\t\r".indexOf(memo.charAt(0)) >= 0;
-        return "\"" + (formula ? "'" : "") + memo.replace("\"", "\"\"") + "\"";
+        return memo.isEmpty() ? "\"\"" : CsvTable.quoted(memo);
     }
 }

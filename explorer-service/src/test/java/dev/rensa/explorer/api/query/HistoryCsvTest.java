@@ -11,6 +11,8 @@ class HistoryCsvTest {
         assertThat(HistoryCsv.quoted("")).isEqualTo("\"\"");
         assertThat(HistoryCsv.quoted("a \"b\", c\nd")).isEqualTo("\"a \"\"b\"\", c\nd\"");
         assertThat(HistoryCsv.quoted("=HYPERLINK(1)")).isEqualTo("\"'=HYPERLINK(1)\"");
+        assertThat(HistoryCsv.quoted(" =1")).isEqualTo("\"' =1\"");
+        assertThat(HistoryCsv.quoted("＝1")).isEqualTo("\"'＝1\"");
         assertThat(HistoryCsv.quoted("-5")).isEqualTo("\"'-5\"");
     }
 }

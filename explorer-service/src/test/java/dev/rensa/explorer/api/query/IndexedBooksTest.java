@@ -23,8 +23,10 @@ import dev.rensa.explorer.index.ChainIndexer;
 import dev.rensa.explorer.index.ChainQueries;
 import dev.rensa.explorer.index.IndexedTransaction;
 import dev.rensa.explorer.index.TestDatabase;
+import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.BlockContext;
 import dev.rensa.protocol.execution.StateOverlay;
 import dev.rensa.protocol.execution.StateTransition;
@@ -175,6 +177,18 @@ class IndexedBooksTest {
         assertThat(database.queries().withMemoPrefix("order 4", 9))
                 .extracting(IndexedTransaction::height)
                 .containsExactly(3L, 1L, 1L);
+    }
+
+    @Test
+    void shouldTellApartKeysThatBeginAlike() {
+        index(CAFE);
+        byte[] bytes = BOB.publicKey().toBytes();
+        bytes[31] ^= 1;
+        String alike = new Address(GENESIS.addressPrefix(), PublicKey.of(bytes)).toString();
+
+        assertThat(accounts.history(alike, EntryChoice.period("all", null, null, null), null)
+                        .entries())
+                .isEmpty();
     }
 
     @Test

@@ -61,17 +61,18 @@ class WaitFilter {
         return PreferHeader.value(request, "wait")
                 .filter(text -> SECONDS.matcher(text).matches())
                 .map(text -> Math.min(Integer.parseInt(text), MAX_SECONDS))
-                .flatMap(seconds -> subject(response.getEntity()).flatMap(it -> hold(it, seconds, response)))
+                .flatMap(seconds -> subject(response.getEntity()).flatMap(it -> hold(it, seconds, request, response)))
                 .orElseGet(() -> Uni.createFrom().voidItem());
     }
 
-    private Optional<Uni<Void>> hold(Subject subject, int seconds, ContainerResponseContext response) {
+    private Optional<Uni<Void>> hold(
+            Subject subject, int seconds, HttpServerRequest request, ContainerResponseContext response) {
         return watch.watch(subject.id(), subject.isPayout(), Duration.ofSeconds(seconds))
                 .map(over -> Uni.createFrom()
                         .completionStage(over.thenApplyAsync(_ -> newest(subject), threads))
                         .invoke(newest -> newest.ifPresent(view -> {
                             response.setEntity(view);
-                            response.getHeaders().add(PreferHeader.APPLIED, "wait=" + seconds);
+                            PreferHeader.confirm(request, "wait=" + seconds);
                         }))
                         .replaceWithVoid());
     }

@@ -135,10 +135,16 @@ public final class JdbcBookStore implements BookStore {
 
     @Override
     public void check(BookProgress progress, List<PublicKey> unused, List<PublicKey> used) {
-        String update = "UPDATE account SET coverage = ? WHERE public_key = ?";
+        // The lots of an account with books may have been reclaimed in a skipped block.
+        String unlessBooked =
+                "UPDATE account SET coverage = CASE WHEN EXISTS (SELECT 1 FROM book WHERE book.account = ?)" + " THEN "
+                        + BookCoverage.WAITING + " ELSE " + BookCoverage.COMPLETE + " END WHERE public_key = ?";
         write(progress, sql -> {
-            sql.batch(update, unused, key -> Sql.values(BookCoverage.COMPLETE, key.toHex()));
-            sql.batch(update, used, key -> Sql.values(BookCoverage.WAITING, key.toHex()));
+            sql.batch(unlessBooked, unused, key -> Sql.values(key.toBytes(), key.toHex()));
+            sql.batch(
+                    "UPDATE account SET coverage = ? WHERE public_key = ?",
+                    used,
+                    key -> Sql.values(BookCoverage.WAITING, key.toHex()));
         });
     }
 

@@ -27,11 +27,12 @@ public final class ReceivedSearch {
 
     private record Place(int chain, long height, int position, String id) {}
 
-    /** An index, and the conditions that select its rows. */
-    private record Source(String from, Conditions where) {}
-
-    /** The lowest and the highest chain and height of a period. */
-    private record Span(List<Long> lowest, List<Long> highest) {}
+    /**
+     * An index, and the conditions that select its rows.
+     *
+     * @param repeats whether a payment can have several rows. Only then DISTINCT is used, for which SQLite sorts all rows
+     */
+    private record Source(String from, Conditions where, boolean repeats) {}
 
     private final IndexReader reader;
     private final PaymentFilter filter;
@@ -49,14 +50,34 @@ public final class ReceivedSearch {
     /** The ids of the page, in its order. */
     public List<String> ids(int limit) throws SQLException {
         boolean hasPeriod = filter.period().hasStart() || filter.period().hasEnd();
-        List<Source> selective = selective();
-        boolean isSmall = (hasPeriod || !selective.isEmpty()) && hasFewPayments();
-        Span span = hasPeriod && !isSmall && filter.memo() == null ? span() : null;
+        boolean isSmall = (hasPeriod || !selective().isEmpty()) && hasFewPayments();
+        if (!hasPeriod || isSmall || filter.memo() != null) {
+            return page(isSmall, List.of(), List.of(), limit);
+        }
+        // Times of blocks can go back, so only all payments of a period tell its exact heights. They are read only if a
+        // page needs them: the first page of a period that is long over, and the last page.
+        List<Long> highest = before == null && hasManyLater() ? edge("MAX(chain), MAX(height)", "") : List.of();
+        if (!filter.period().hasStart()) {
+            return page(false, List.of(), highest, limit);
+        }
+        List<Long> earliest = edge("chain, height", " ORDER BY block_at LIMIT 1");
+        if (earliest.isEmpty()) {
+            return List.of();
+        }
+        List<String> ids = page(false, earliest, highest, limit);
+        List<Long> lowest = ids.size() == limit ? earliest : edge("MIN(chain), MIN(height)", "");
+        return lowest.equals(earliest) ? ids : page(false, lowest, highest, limit);
+    }
+
+    /** A bound is a chain and a height, or empty. */
+    private List<String> page(boolean isSmall, List<Long> lowest, List<Long> highest, int limit) throws SQLException {
+        List<Source> selective = isSmall ? List.of() : selective();
         NavigableSet<Place> places = new TreeSet<>(ORDER.reversed());
-        for (Source source : isSmall || selective.isEmpty() ? byOwner() : selective) {
+        for (Source source : selective.isEmpty() ? byOwner() : selective) {
             places.addAll(reader.query(
-                    "SELECT DISTINCT chain, height, p.position, id FROM " + source.from(),
-                    withFilters(withRange(source.where(), span)),
+                    (source.repeats() ? "SELECT DISTINCT" : "SELECT") + " chain, height, p.position, id FROM "
+                            + source.from(),
+                    withFilters(withRange(source.where(), lowest, highest)),
                     " ORDER BY chain DESC, height DESC, p.position DESC, id DESC LIMIT " + limit,
                     row -> new Place(row.getInt(1), row.getLong(2), row.getInt(3), row.getString(4))));
         }
@@ -72,16 +93,21 @@ public final class ReceivedSearch {
                                 .among("wallet_id", filter.wallets()));
     }
 
-    /** Times of blocks can go back, so the heights of a period are read from the index of all its payments. */
-    private Span span() throws SQLException {
-        return reader.query(
-                        "SELECT MIN(chain), MIN(height), MAX(chain), MAX(height) FROM "
-                                + reader.through(TABLE, "received_by_time"),
-                        inPeriod(new Conditions()),
-                        "",
-                        row -> new Span(
-                                List.of(row.getLong(1), row.getLong(2)), List.of(row.getLong(3), row.getLong(4))))
-                .getFirst();
+    private boolean hasManyLater() throws SQLException {
+        return filter.period().hasEnd()
+                && !reader.hasFew(
+                        reader.through(TABLE, "received_by_time"),
+                        new Conditions().and("block_at >= ?", filter.period().untilMillis()));
+    }
+
+    /** A chain and a height from the period's part of the index of times; empty without a row. */
+    private List<Long> edge(String columns, String end) throws SQLException {
+        List<List<Long>> rows = reader.query(
+                "SELECT " + columns + " FROM " + reader.through(TABLE, "received_by_time"),
+                inPeriod(new Conditions()),
+                end,
+                row -> List.of(row.getLong(1), row.getLong(2)));
+        return rows.isEmpty() ? List.of() : rows.getFirst();
     }
 
     private List<Source> byOwner() {
@@ -126,29 +152,32 @@ public final class ReceivedSearch {
     }
 
     private Source payments(String index, Conditions where) {
-        return new Source(reader.through(TABLE, index), where);
+        return new Source(reader.through(TABLE, index), where, false);
     }
 
     /** SQLite keeps the order of a cross join. */
     private Source operations(String index, Conditions where) {
         return new Source(
                 reader.through("received_operation AS op", index) + " CROSS JOIN " + TABLE,
-                where.and("p.network = op.network AND p.id = op.payment_id"));
+                where.and("p.network = op.network AND p.id = op.payment_id"),
+                true);
     }
 
     /** An index is read between one upper and one lower bound. */
-    private Conditions withRange(Conditions where, @Nullable Span span) {
+    private Conditions withRange(Conditions where, List<Long> lowest, List<Long> highest) {
         if (before != null) {
+            // PostgreSQL estimates from the first column only. With "<" it would expect no row, and sort them all.
             where.and(
-                    "(chain, height, p.position, id) < (?, ?, ?, ?)",
+                    "(chain, height, p.position, id) <= (?, ?, ?, ?) AND id <> ?",
                     before.chain(),
                     before.height(),
                     before.position(),
+                    before.id().toHex(),
                     before.id().toHex());
-        } else if (span != null) {
-            where.and("(chain, height) <= (?, ?)", span.highest());
+        } else if (!highest.isEmpty()) {
+            where.and("(chain, height) <= (?, ?)", highest);
         }
-        return span == null ? where : where.and("(chain, height) >= (?, ?)", span.lowest());
+        return lowest.isEmpty() ? where : where.and("(chain, height) >= (?, ?)", lowest);
     }
 
     private Conditions withFilters(Conditions where) {

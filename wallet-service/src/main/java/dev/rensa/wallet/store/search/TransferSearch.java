@@ -87,8 +87,7 @@ public final class TransferSearch {
         PublicKey other = filter.counterparty();
         AssetId asset = filter.assets().asset();
         if (idempotencyKey != null) {
-            String index = filter.wallets().isEmpty() ? "transfer_by_any_key" : "transfer_by_idempotency_key";
-            return List.of(transfers(index, new Conditions()));
+            return byKey(idempotencyKey);
         }
         if (memo != null) {
             return both(
@@ -111,6 +110,22 @@ public final class TransferSearch {
                 : List.of(operations("operation_by_asset", IndexReader.startsAs("op.asset", asset)));
     }
 
+    /** The lines of a payout have no key of their own, and a reset of the network moves keys to another column. */
+    private List<Source> byKey(String key) {
+        String index = filter.wallets().isEmpty() ? "transfer_by_any_key" : "transfer_by_idempotency_key";
+        return List.of(
+                transfers(index, new Conditions().and("idempotency_key = ?", key)),
+                transfers("transfer_by_former_key", new Conditions().and("former_key = ?", key)),
+                new Source(
+                        reader.through("payout", "payout_by_any_key")
+                                + " CROSS JOIN payout_line AS paid CROSS JOIN transfer",
+                        "transfer.id",
+                        new Conditions()
+                                .and("COALESCE(payout.former_key, payout.idempotency_key) = ?", key)
+                                .among("payout.wallet_id", filter.wallets())
+                                .and("paid.payout_id = payout.id AND transfer.id = paid.transfer_id")));
+    }
+
     private List<Source> both(Source transfers, Source operations) {
         return filter.assets().withAssets() ? List.of(transfers, operations) : List.of(transfers);
     }
@@ -128,9 +143,8 @@ public final class TransferSearch {
     }
 
     private Conditions withFilters(Conditions where) {
-        where.and("network = ?", filter.network().toHex())
-                .among("wallet_id", filter.wallets())
-                .ifGiven("idempotency_key = ?", idempotencyKey)
+        where.and("transfer.network = ?", filter.network().toHex())
+                .among("transfer.wallet_id", filter.wallets())
                 .ifGiven("state = ?", filter.state());
         AssetChoice assets = filter.assets();
         AssetId asset = assets.asset();

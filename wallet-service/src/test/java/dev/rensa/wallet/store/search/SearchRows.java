@@ -15,6 +15,9 @@ final class SearchRows {
     /** Its block has the time of block 15. */
     static final int BACKDATED = 25;
 
+    /** Its block has the time of block 43. */
+    static final int POSTDATED = 35;
+
     private static final String NETWORK = "aa".repeat(32);
     private static final String ASSET = "bb".repeat(32);
     private static final List<Integer> PAYMENTS =
@@ -81,6 +84,9 @@ final class SearchRows {
                     n -> Sql.values(NETWORK, key(n).toHex(), operation.apply(n)));
         }
         sql.update(
+                "UPDATE transfer SET former_key = idempotency_key, idempotency_key = NULL WHERE id = ?",
+                transferId(19));
+        sql.update(
                 "INSERT INTO payout (id, network, wallet_id, idempotency_key, request_hash, created_at, line_count, total)"
                         + " VALUES ('p', 'n', 'w0', 'k', 'h', 1, 6, 6)");
         insert(
@@ -125,7 +131,11 @@ final class SearchRows {
                         n,
                         0,
                         NETWORK,
-                        n == BACKDATED ? 15 : n));
+                        switch (n) {
+                            case BACKDATED -> 15;
+                            case POSTDATED -> 43;
+                            default -> n;
+                        }));
     }
 
     private static String memo(int n) {

@@ -140,6 +140,12 @@ class SearchTest {
             transfers(between(wallets, 11, 20), n -> n >= 11 && n < 20);
             PaymentFilter any = filter(wallets, AssetChoice.COINS, null, null, null);
             assertThat(transferPage(any, "key-17", true, "g")).containsExactly(SearchRows.transferId(17));
+            assertThat(transferPage(any, "key-19", true, "g"))
+                    .as("of a former chain")
+                    .containsExactly(SearchRows.transferId(19));
+            assertThat(transferPage(any, "k", true, SearchRows.transferId(5)))
+                    .as("the lines of the payout")
+                    .containsExactly(SearchRows.transferId(4), SearchRows.transferId(3));
             assertThat(transferPage(any, null, false, SearchRows.transferId(10)))
                     .as("without the lines of the payout")
                     .containsExactly(SearchRows.transferId(9), SearchRows.transferId(2), SearchRows.transferId(1));
@@ -160,6 +166,9 @@ class SearchTest {
             received(filter(wallets, AssetChoice.COINS, null, null, SearchRows.key(17)), n -> n == 17);
             received(filter(wallets, AssetChoice.only(POINT), null, null, null), SearchRows::isAsset);
             received(between(wallets, 11, 20), n -> (n >= 11 && n < 20) || n == SearchRows.BACKDATED);
+            received(between(wallets, 11, ROWS), n -> n < ROWS && (wallets.isEmpty() || n % 10 != 0));
+            received(between(wallets, 15, 16), n -> n == 15 || n == SearchRows.BACKDATED);
+            received(between(wallets, 41, 46), n -> (n >= 41 && n < 46) || n == SearchRows.POSTDATED);
         }
         received(filter(List.of("w20", "w30"), AssetChoice.COINS, "coffee", null, null), n -> n == 20 || n == 30);
     }
