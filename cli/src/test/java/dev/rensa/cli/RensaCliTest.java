@@ -201,6 +201,29 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldShowWhatAnApprovalPays() {
+        String approval = "{'id':'a1','walletId':'c','requestedBy':'till','transfer':{'recipient':'rns1phanako',%s}%s}";
+        String reclaim =
+                ",'operations':[{'kind':'reclaim','symbol':'POINT','quantity':'7','holder':'rns1phanako','recipient':'rns1pcafe'}]";
+        wallet.on("GET /names?addresses=rns1phanako", "{'wallets':[" + HANAKO + "]}")
+                .on(
+                        "GET /approvals",
+                        "{'approvals':["
+                                + String.join(
+                                        ",",
+                                        approval.formatted("'coins':'1.5'", ""),
+                                        approval.formatted("'amount':200000000", ""),
+                                        approval.formatted("'coins':'0'", reclaim))
+                                + "]}");
+
+        assertThat(run("approval").out().replaceAll(" +", " "))
+                .contains(
+                        "payment 1.5 RNS cafe rns1phanako",
+                        "payment 2 RNS cafe rns1phanako",
+                        "reclaim 7 POINT hanako rns1pcafe");
+    }
+
+    @Test
     void shouldAlignWideNamesAndDisarmControlCharacters() {
         wallet.on(
                 "GET /contacts",

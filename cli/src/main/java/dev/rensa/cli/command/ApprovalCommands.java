@@ -4,6 +4,8 @@ import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
+import dev.rensa.client.amount.Coins;
+import dev.rensa.client.json.JsonObject;
 import dev.rensa.client.view.PaymentApproval;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -54,11 +56,20 @@ public final class ApprovalCommands {
         session.terminal().say("Refused. It will not be paid.");
     }
 
+    /** An approval holds the request as it was written, with its amount in mon or in coins. */
+    private static JsonObject asPayment(PaymentApproval approval) {
+        JsonObject request = approval.json().object("transfer");
+        long mon = request.find("coins")
+                .map(coins -> Coins.of(coins.toString()).mon())
+                .orElseGet(() -> request.number("amount"));
+        return request.with("amount", mon).with("operations", approval.json().list("operations", each -> each));
+    }
+
     private static TextTable table(List<PaymentApproval> approvals, WalletSession session) {
         TextTable table = new TextTable(3).row("ASKED BY", "WALLET", "WHAT", "AMOUNT", "", "FROM", "TO", "MEMO", "ID");
         for (PaymentApproval approval : approvals) {
             String wallet = NameBook.of(session.rensa().wallets().get(approval.walletId()));
-            for (PaymentPart part : PaymentPart.of(approval.json(), session)) {
+            for (PaymentPart part : PaymentPart.of(asPayment(approval), session)) {
                 table.row(
                         approval.requestedBy(),
                         wallet,

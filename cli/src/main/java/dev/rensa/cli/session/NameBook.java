@@ -7,6 +7,7 @@ import dev.rensa.client.RensaWallet;
 import dev.rensa.client.WalletDirectory;
 import dev.rensa.client.error.RefusalException;
 import dev.rensa.client.error.RefusalReason;
+import dev.rensa.client.http.HttpCall;
 import dev.rensa.client.view.SavedContact;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +24,8 @@ public final class NameBook {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}");
     private static final int MAX_LISTED = 10;
 
-    /** The wallet has no search by address. Later wallets appear by their addresses. */
-    private static final int MAX_NAMED_WALLETS = 1_000;
+    /** Each name takes a call. Further addresses of a long list appear without their names. */
+    private static final int MAX_NAMED = 1_000;
 
     private static final int SHORT_ADDRESS = 16;
 
@@ -32,7 +33,6 @@ public final class NameBook {
     private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private @Nullable List<SavedContact> contacts;
-    private boolean hasReadWallets;
 
     NameBook(WalletSession session) {
         this.session = session;
@@ -93,16 +93,26 @@ public final class NameBook {
 
     /** The name of an address, or else its beginning. */
     public String nameOf(String address) {
-        if (!names.containsKey(address) && !hasReadWallets) {
-            hasReadWallets = true;
-            session.status().json().findText("faucetAddress").ifPresent(faucet -> names.putIfAbsent(faucet, "faucet"));
-            session.rensa().wallets().list().all().limit(MAX_NAMED_WALLETS).forEach(wallet -> {
-                names.putIfAbsent(wallet.address(), of(wallet));
-                wallet.addresses().forEach(each -> names.putIfAbsent(each, of(wallet)));
-            });
-            contacts().forEach(contact -> names.putIfAbsent(contact.address(), contact.name()));
+        return names.computeIfAbsent(
+                address,
+                _ -> (names.size() < MAX_NAMED ? findName(address) : Optional.<String>empty())
+                        .orElse(address.substring(0, Math.min(SHORT_ADDRESS, address.length())) + "…"));
+    }
+
+    private Optional<String> findName(String address) {
+        if (session.status().json().findText("faucetAddress").equals(Optional.of(address))) {
+            return Optional.of("faucet");
         }
-        return names.getOrDefault(address, address.substring(0, Math.min(SHORT_ADDRESS, address.length())) + "…");
+        Stream<String> wallets = session
+                .rensa()
+                .connection()
+                .json(HttpCall.get("names").query("addresses", address))
+                .list("wallets", wallet -> wallet.findText("reference").orElse(wallet.text("label")))
+                .stream();
+        Stream<String> saved = contacts().stream()
+                .filter(each -> each.address().equals(address))
+                .map(SavedContact::name);
+        return Stream.concat(wallets, saved).findFirst();
     }
 
     private String lookUp(String name) {
