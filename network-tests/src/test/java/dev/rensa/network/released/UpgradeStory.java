@@ -35,6 +35,7 @@ final class UpgradeStory implements AutoCloseable {
     private final LocalNetwork network;
     private final Rensa rensa;
     private final RensaWallet treasury;
+    private final RensaWallet issuer;
     private final JsonNode customer;
     private final List<Payment> payments = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> paying;
@@ -46,6 +47,7 @@ final class UpgradeStory implements AutoCloseable {
         this.rensa = Rensa.builder(wallet.url().toString()).retryTime(BOUND).build();
         this.treasury =
                 rensa.wallets().get(released.expected().at("/wallets/0/id").asText());
+        this.issuer = rensa.wallets().get(released.expected().at("/wallets/3/id").asText());
         this.customer = released.expected().at("/wallets/1");
         this.paying = CompletableFuture.runAsync(() -> Await.until(
                 "the story is over", Duration.ofMinutes(20), PAYMENT_INTERVAL, network::summary, this::payOnce));
@@ -76,7 +78,7 @@ final class UpgradeStory implements AutoCloseable {
         await("the others are armed", () -> rules(nodes.getFirst()).armed().size() == nodes.size() - 1);
         awaitProgress();
         assertThat(nodes).allMatch(node -> rules(node).current() == 1);
-        assertThatThrownBy(() -> treasury.define(point).send()).isInstanceOf(RefusalException.class);
+        assertThatThrownBy(() -> issuer.define(point).send()).isInstanceOf(RefusalException.class);
 
         nodes.getFirst().client().arm(2, false);
 
@@ -84,8 +86,8 @@ final class UpgradeStory implements AutoCloseable {
                 "all nodes have rules 2",
                 () -> nodes.stream().allMatch(node -> rules(node).current() == 2));
         await("the wallet knows it", () -> rensa.status().json().toJson().contains("\"rules\":2"));
-        treasury.define(point).sendAndWait(BOUND);
-        Payment issue = treasury.issue(Quantity.of(500, "POINT"), address()).sendAndWait(BOUND);
+        issuer.define(point).sendAndWait(BOUND);
+        Payment issue = issuer.issue(Quantity.of(500, "POINT"), address()).sendAndWait(BOUND);
         assertEachPaidOnce();
         assertReceipts(List.of(payments.getFirst(), payments.getLast(), issue));
     }
@@ -113,7 +115,7 @@ final class UpgradeStory implements AutoCloseable {
         }
         for (Payment payment : newer) {
             assertThat(verifier.verify(rensa.payments().receipt(payment.id())).sender())
-                    .isEqualTo(treasury.address());
+                    .isEqualTo(payment.sender());
         }
     }
 
