@@ -47,7 +47,8 @@ final class UpgradeStory implements AutoCloseable {
         this.rensa = Rensa.builder(wallet.url().toString()).retryTime(BOUND).build();
         this.treasury =
                 rensa.wallets().get(released.expected().at("/wallets/0/id").asText());
-        this.issuer = rensa.wallets().get(released.expected().at("/wallets/3/id").asText());
+        this.issuer =
+                rensa.wallets().get(released.expected().at("/wallets/3/id").asText());
         this.customer = released.expected().at("/wallets/1");
         this.paying = CompletableFuture.runAsync(() -> Await.until(
                 "the story is over", Duration.ofMinutes(20), PAYMENT_INTERVAL, network::summary, this::payOnce));

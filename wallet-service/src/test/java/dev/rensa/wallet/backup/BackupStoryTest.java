@@ -71,8 +71,17 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));
-    private static final Set<String> MAY_BE_EMPTY =
-            Set.of("webhook_delivery", "former_transaction", "received_search", "unknown_transaction", "divergence");
+
+    /** AssetStoryTest restores the tables of assets. */
+    private static final Set<String> MAY_BE_EMPTY = Set.of(
+            "webhook_delivery",
+            "former_transaction",
+            "received_search",
+            "unknown_transaction",
+            "divergence",
+            "transfer_operation",
+            "received_operation",
+            "asset_validity");
 
     private static final PublicKey WATCHED = PublicKey.fromHex("22".repeat(32));
     static final String PASSPHRASE = "correct horse battery staple";

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -299,6 +300,11 @@ class AssetStoryTest {
     @Tag("slow")
     void shouldFinishAnOpenRequestAfterARestore() throws IOException {
         Transfer transfer = lost(client.request("tea", redeem(70)));
+        wallet.database()
+                .update(
+                        "INSERT INTO asset_validity (asset, months, days, month_end) VALUES (?, 6, 0, 1)",
+                        issuer.asset().toHex());
+        List<Long> rows = assetRows();
         byte[] backup = wallet.backup("correct horse battery staple");
         wallet.close();
         issuer.moveClockPast(issuer.day(1));
@@ -306,9 +312,16 @@ class AssetStoryTest {
 
         wallet.restore(backup, "correct horse battery staple");
 
+        assertThat(assetRows()).isEqualTo(rows).doesNotContain(0L);
         wallet.runUntil(() -> wallet.isIn(transfer, TransferState.FINAL));
         assertThat(new AssetClient(wallet, holder).lots(holder.key())).containsExactly(30L);
         assertThat(wallet.events(NoticeType.ASSET_RECEIVED_FINAL)).hasSize(2);
+    }
+
+    private List<Long> assetRows() {
+        return Stream.of("transfer_operation", "received_operation", "asset_validity")
+                .map(table -> wallet.database().number("SELECT COUNT(*) FROM " + table))
+                .toList();
     }
 
     private AssetOperation redeem(long amount) {
