@@ -11,7 +11,7 @@ cli_owns() {
     case ${1:-} in
         '' | *' '*) return 1 ;;
         --json | --wallet-url* | --node-url*) return 0 ;;
-        status) [ -n "${RENSA_WALLET_URL:-}" ] || [ $# -gt 1 ] ;;
+        status) [ -n "${RENSA_WALLET_URL:-}" ] || { [ $# -gt 1 ] && [ "$*" != 'status --yes' ]; } ;;
         *) case " $CLI_COMMANDS " in *" $1 "*) ;; *) return 1 ;; esac ;;
     esac
 }

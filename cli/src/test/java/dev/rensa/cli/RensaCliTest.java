@@ -87,6 +87,16 @@ class RensaCliTest {
         assertThat(wallet.sent.getFirst().body().number("account")).isEqualTo(2);
     }
 
+    @Test
+    void shouldNotRepeatAnIssueOfAFormerIssuer() {
+        wallet.on(
+                "GET /transfers",
+                "{'transfers':[{'id':'p0','walletId':'old','state':'final','operations':[{'kind':'issue'}]}]}");
+
+        assertThat(run("issue 5 POINT --to hanako --idempotency-key o-1").err()).contains("former issuer", "p0");
+        assertThat(wallet.sent).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         pay 1,000 --from cafe --to hanako        | 2 | '1,000' can be read in two ways
@@ -212,14 +222,14 @@ class RensaCliTest {
                                 + String.join(
                                         ",",
                                         approval.formatted("'coins':'1.5'", ""),
-                                        approval.formatted("'amount':200000000", ""),
+                                        approval.formatted("'amount':200000000,'fee':100000000000", ""),
                                         approval.formatted("'coins':'0'", reclaim))
                                 + "]}");
 
         assertThat(run("approval").out().replaceAll(" +", " "))
                 .contains(
                         "payment 1.5 RNS cafe rns1phanako",
-                        "payment 2 RNS cafe rns1phanako",
+                        "payment 2 RNS cafe rns1phanako fee 1,000 RNS",
                         "reclaim 7 POINT hanako rns1pcafe");
     }
 

@@ -14,14 +14,14 @@ public final class ApprovalDesk {
         this.calls = calls;
     }
 
-    /** The approvals that wait for a decision, newest first. */
+    /** The approvals that wait for a decision, or that are approved but could not be paid yet. Newest first. */
     public Page<PaymentApproval> waiting() {
-        return list(JsonObject.EMPTY.with("state", "awaiting-approval"));
-    }
-
-    /** All approvals, newest first. */
-    public Page<PaymentApproval> list() {
-        return list(JsonObject.EMPTY);
+        return calls.page(
+                HttpCall.get("approvals").query("asset", "all"),
+                JsonObject.EMPTY,
+                "before",
+                "approvals",
+                PaymentApproval::new);
     }
 
     /** The present state of an approval. */
@@ -43,11 +43,6 @@ public final class ApprovalDesk {
     /** Withdraws one's own request. */
     public PaymentApproval withdraw(String id) {
         return decide(id, "withdraw");
-    }
-
-    private Page<PaymentApproval> list(JsonObject query) {
-        return calls.page(
-                HttpCall.get("approvals").query("asset", "all"), query, "before", "approvals", PaymentApproval::new);
     }
 
     private PaymentApproval decide(String id, String decision) {

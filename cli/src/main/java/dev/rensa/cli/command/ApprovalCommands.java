@@ -1,5 +1,6 @@
 package dev.rensa.cli.command;
 
+import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
 import dev.rensa.cli.terminal.Terminal;
@@ -65,8 +66,22 @@ public final class ApprovalCommands {
         return request.with("amount", mon).with("operations", approval.json().list("operations", each -> each));
     }
 
+    /** The policy counts the fee too, so it may be the reason for the approval. */
+    private static String terms(PaymentApproval approval, WalletSession session) {
+        JsonObject request = approval.json().object("transfer");
+        String fee = request.findNumber("fee").isPresent()
+                ? "fee " + Display.amount(session.quantity(Coins.ofMon(request.number("fee"))))
+                : "usual fee";
+        return approval.operations().stream()
+                .filter(operation -> operation.kind().equals("issue"))
+                .map(issue -> issue.lastDay().map(day -> ", valid until " + day).orElse(", no expiry"))
+                .distinct()
+                .reduce(fee, String::concat);
+    }
+
     private static TextTable table(List<PaymentApproval> approvals, WalletSession session) {
-        TextTable table = new TextTable(3).row("ASKED BY", "WALLET", "WHAT", "AMOUNT", "", "FROM", "TO", "MEMO", "ID");
+        TextTable table =
+                new TextTable(3).row("ASKED BY", "WALLET", "WHAT", "AMOUNT", "", "FROM", "TO", "MEMO", "TERMS", "ID");
         for (PaymentApproval approval : approvals) {
             String wallet = NameBook.of(session.rensa().wallets().get(approval.walletId()));
             for (PaymentPart part : PaymentPart.of(asPayment(approval), session)) {
@@ -80,6 +95,7 @@ public final class ApprovalCommands {
                         // A beginning or a name could be imitated.
                         part.to().orElse(""),
                         part.memo(),
+                        terms(approval, session),
                         approval.id());
             }
         }

@@ -22,11 +22,12 @@ public final class ContactCommands {
             description = {"Add a contact.", "It asks before it changes the address of one, unless you add --yes."},
             footer = "contact add roastery rns1p… --note \"beans, monthly\"")
     static void add(
-            @Parameters(index = "0", paramLabel = "NAME", description = "its name") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "its name") String written,
             @Parameters(index = "1", paramLabel = "ADDRESS", description = "its address") String address,
             @Option(names = "--note", defaultValue = "", paramLabel = "TEXT", description = "for your own use")
                     String note,
             @Mixin WalletSession session) {
+        String name = written.strip();
         if (session.names().wallets(name).stream()
                 .anyMatch(wallet -> !wallet.address().equals(address))) {
             throw CommandFailure.usage("A wallet has the name '" + name + "'. Choose another one for the contact.");

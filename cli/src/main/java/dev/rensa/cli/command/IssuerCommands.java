@@ -41,7 +41,7 @@ public final class IssuerCommands {
         WalletSession session = sending.session();
         Asset asset = session.asset(symbol);
         Quantity quantity = WalletSession.quantity(amount, asset);
-        RensaWallet issuer = session.issuer(asset);
+        RensaWallet issuer = sending.issuer(asset);
         Payment payment = sending.send(
                 issuer.perform(lastDay.issue(quantity, session.names().address(to)))
                         .memo(memo)
@@ -118,7 +118,7 @@ public final class IssuerCommands {
 
     /** Takes a phrase that follows the issuer's name. */
     static void perform(Asset asset, Operation operation, String memo, Sending sending, String what) {
-        RensaWallet issuer = sending.session().issuer(asset);
+        RensaWallet issuer = sending.issuer(asset);
         sending.perform(
                 issuer.perform(operation).memo(memo).account(asset.issuerAccount()), NameBook.of(issuer) + " " + what);
     }

@@ -105,7 +105,7 @@ public final class PayoutCommand {
         }
         byte[] table = UserFiles.read(file, MAX_BYTES, terminal);
         Asset asset = symbol == null || (!issue && session.isCoin(symbol)) ? null : session.asset(symbol);
-        RensaWallet payer = payer(asset, session);
+        RensaWallet payer = payer(asset, sending);
         List<Row> rows = resolve(parse(table, payer, asset, session), session);
         BigDecimal sum = rows.stream().map(Row::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
         String what = NameBook.of(payer) + (issue ? " issues " : " pays ") + Display.number(sum) + " "
@@ -134,14 +134,14 @@ public final class PayoutCommand {
         terminal.say("  payout " + payout.id() + ", idempotency key " + payout.idempotencyKey());
     }
 
-    private RensaWallet payer(@Nullable Asset asset, WalletSession session) {
+    private RensaWallet payer(@Nullable Asset asset, Sending sending) {
         if (from != null) {
-            return session.names().wallet(from);
+            return sending.session().names().wallet(from);
         }
         if (!issue || asset == null) {
             throw CommandFailure.usage("Name the paying wallet with --from, or issue points with --asset and --issue.");
         }
-        return session.issuer(asset);
+        return sending.issuer(asset);
     }
 
     private List<JsonObject> parse(byte[] table, RensaWallet payer, @Nullable Asset asset, WalletSession session) {
@@ -211,12 +211,16 @@ public final class PayoutCommand {
 
     private static PayoutSummary send(PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending) {
         try {
-            return sending.guarded(progress -> sending.waits()
+            PayoutSummary payout = sending.guarded(progress -> sending.waits()
                     ? order.sendAndWait(
                             sending.timeout(),
                             now -> progress.show(
                                     now.finalLines() + " of " + Display.count(now.lines(), "line") + " final"))
                     : order.send());
+            if (payout.openLines() == 0 && payout.unpaidLines() > 0) {
+                throw new PayoutIncompleteException(payout, null);
+            }
+            return payout;
         } catch (PayoutIncompleteException incomplete) {
             throw new Explainer(sending.session())
                     .explain(incomplete)

@@ -48,7 +48,10 @@ public final class WalletCommands {
             @Parameters(paramLabel = "NAME", description = "its unique reference") String name,
             @Option(names = "--label", paramLabel = "TEXT", description = "its name on pages (default: NAME)") @Nullable
                     String label,
-            @Option(names = "--coins", paramLabel = "AMOUNT", description = "test coins from the faucet, only once")
+            @Option(
+                            names = "--coins",
+                            paramLabel = "AMOUNT",
+                            description = "test coins from the faucet, once per amount")
                     @Nullable
                     BigDecimal amount,
             @Option(

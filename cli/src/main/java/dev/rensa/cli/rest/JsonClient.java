@@ -99,6 +99,7 @@ public final class JsonClient {
     private HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .timeout(ANSWER_LIMIT)
+                .header("Prefer", "handling=strict")
                 .header("Accept", "application/json, " + Problem.MEDIA_TYPE);
         headers.forEach(request::header);
         return request;

@@ -5,10 +5,15 @@ import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.ProgressLine;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.client.PaymentOrder;
+import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Coins;
 import dev.rensa.client.error.PaymentFailedException;
+import dev.rensa.client.request.Where;
+import dev.rensa.client.view.Asset;
+import dev.rensa.client.view.OperationDetails;
 import dev.rensa.client.view.Payment;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +64,28 @@ public final class Sending {
             throw CommandFailure.usage("--idempotency-key takes ASCII characters without spaces, such as order-4711.");
         }
         return key;
+    }
+
+    /** The wallet of an asset's issuer. Keys belong to one wallet, so a former issuer may have used the user's key. */
+    public RensaWallet issuer(Asset asset) {
+        RensaWallet issuer = session.issuer(asset);
+        if (key != null) {
+            session.rensa()
+                    .payments()
+                    .sent(Where.asset(asset.symbol()).idempotencyKey(key()))
+                    .all()
+                    .filter(earlier -> !earlier.walletId().equals(issuer.id())
+                            && !earlier.state().isUnpaid())
+                    .filter(earlier -> earlier.operations().stream()
+                            .map(OperationDetails::kind)
+                            .anyMatch(Set.of("issue", "reclaim")::contains))
+                    .findFirst()
+                    .ifPresent(earlier -> {
+                        throw CommandFailure.usage("A former issuer of " + asset.symbol()
+                                + " has used this idempotency key for payment " + earlier.id() + ". Nothing was done.");
+                    });
+        }
+        return issuer;
     }
 
     /** Uses this key unless the user has given one. */
