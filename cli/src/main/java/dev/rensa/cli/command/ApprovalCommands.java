@@ -1,8 +1,8 @@
 package dev.rensa.cli.command;
 
-import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.session.NameBook;
 import dev.rensa.cli.session.WalletSession;
+import dev.rensa.cli.terminal.Display;
 import dev.rensa.cli.terminal.Terminal;
 import dev.rensa.cli.terminal.TextTable;
 import dev.rensa.client.amount.Coins;

@@ -37,9 +37,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -168,7 +171,12 @@ public class WalletResource {
     @Operation(summary = "Returns a wallet with its balance")
     @APIResponse(responseCode = "200", description = "The wallet")
     @APIResponse(responseCode = "404", description = "unknown-wallet")
-    public Views.WalletView getWallet(@PathParam("id") String id) {
+    public Views.WalletView getWallet(@PathParam("id") String id, @Context UriInfo uri) {
+        // Today's balance would look like an answer to these parameters.
+        if (Stream.of("at", "height").anyMatch(uri.getQueryParameters()::containsKey)) {
+            throw ProblemException.malformed(
+                    "this call shows a wallet now; /wallets/{id}/balance takes `at` and `height`");
+        }
         Wallet wallet = lookup.wallet(id);
         try {
             return presenter.wallet(

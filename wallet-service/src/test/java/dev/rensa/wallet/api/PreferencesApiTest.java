@@ -85,6 +85,7 @@ class PreferencesApiTest {
                 .get("/wallets?limit=1")
                 .then()
                 .header("Preference-Applied", "handling=strict");
+        when().get("/wallets/faucet?at=2026-01-01").then().statusCode(400).body("detail", containsString("/balance"));
         given().header("Prefer", "Handling=\"Strict\"; x")
                 .get("/wallets?limit=1&colour=red")
                 .then()
