@@ -50,7 +50,7 @@ public interface AssetApi {
     AssetsPage assets(
             @QueryParam("after")
                     @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
-                    @Schema(description = "`next` of the page before")
+                    @Schema(description = "`next` of the page before", examples = "POINT")
                     @Nullable
                     String after,
             @QueryParam("limit") @DefaultValue("20") @Min(1) @Max(MAX_ASSETS) @PageSize int limit);
@@ -107,7 +107,9 @@ public interface AssetApi {
             @QueryParam("asset") @AssetName @Nullable String asset,
             @QueryParam("after")
                     @Pattern(regexp = "^[0-9a-f]{64}([0-9a-f]{8})?$", message = "must be `next` of a page")
-                    @Schema(description = "`next` of the page before")
+                    @Schema(
+                            description = "`next` of the page before",
+                            examples = "0000000000000000000000000000000000000000000000000000000000000000")
                     @Nullable
                     String after,
             @QueryParam("limit") @DefaultValue("100") @Min(1) @Max(MAX_LOTS) @PageSize int limit);
