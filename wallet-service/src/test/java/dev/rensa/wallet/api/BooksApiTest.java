@@ -43,7 +43,7 @@ class BooksApiTest {
 
     @Test
     void shouldCreateOneWalletPerReference() {
-        Map<String, Object> request = Map.of("label", "Hanako", "reference", "customer 1234");
+        Map<String, Object> request = Map.of("label", "Yukiko", "reference", "customer 1234");
 
         List<ValidatableResponse> answers = IntStream.range(0, 4)
                 .boxed()
@@ -56,7 +56,7 @@ class BooksApiTest {
                 .containsExactlyInAnyOrder("201 true", "200 false", "200 false", "200 false");
         String id = answers.getFirst().extract().path("id");
         answers.forEach(answer -> answer.body("id", equalTo(id)).body("reference", equalTo("customer 1234")));
-        for (String query : List.of("reference=customer 1234", "label=Hanako", "q=hanak", "q=customer 12")) {
+        for (String query : List.of("reference=customer 1234", "label=Yukiko", "q=yukik", "q=customer 12")) {
             when().get("/wallets?" + query).then().body("wallets.id", contains(id));
         }
     }
