@@ -137,7 +137,7 @@ class AssetPageTest extends PageTestBase {
         Object read = page.evaluate(
                 READ,
                 List.of(
-                        List.of("Aiko, 1.000, tea", 0),
+                        List.of("Aiko\t1,000", 0),
                         List.of("Aiko, 1.000, tea", 0),
                         List.of("Aiko\t1,000", 3),
                         List.of("宛先,金額\nAiko,1.5 POINT", 2),
