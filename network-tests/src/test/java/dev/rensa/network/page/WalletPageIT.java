@@ -72,7 +72,7 @@ class WalletPageIT {
     /** Makes a wallet, writes its words down, and returns its address. */
     private static String makeWallet(Page page) {
         page.navigate("/#/new");
-        page.getByLabel("Name").fill("Tea house");
+        page.getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("Tea house");
         button(page, "Create wallet").click();
         assertThat(page.locator(".words li")).hasCount(12);
         List<String> words = page.locator(".words li").allTextContents();

@@ -41,7 +41,7 @@ class WalletPageTest extends PageTestBase {
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("New wallet"))
                 .first()
                 .click();
-        page.getByLabel("Name").fill("Tea house");
+        page.getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("Tea house");
         Chromium.requireAccessible(page);
         button(page, "Create wallet").click();
         writeDownWords(page);
