@@ -110,7 +110,7 @@
                             <goal>copy-dependencies</goal>
                         </goals>
                         <configuration>
-                            <includeGroupIds>org.openjdk.jmh,net.sf.jopt-simple,org.apache.commons,commons-io,commons-codec,io.zonky.test,io.zonky.test.postgres,org.postgresql,org.tukaani,org.bitcoinj,org.web3j,org.bouncycastle,com.google.guava</includeGroupIds>
+                            <includeGroupIds>org.openjdk.jmh,net.sf.jopt-simple,org.apache.commons,commons-io,commons-codec,io.zonky.test,io.zonky.test.postgres,org.postgresql,org.xerial,org.tukaani,org.bitcoinj,org.web3j,org.bouncycastle,com.google.guava</includeGroupIds>
                             <includeScope>runtime</includeScope>
                             <outputDirectory>${project.build.directory}/lib</outputDirectory>
                             <stripVersion>true</stripVersion>
