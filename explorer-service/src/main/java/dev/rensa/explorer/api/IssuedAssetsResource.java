@@ -10,6 +10,7 @@ import dev.rensa.service.books.CsvTable;
 import dev.rensa.service.books.StatementCsv;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -55,7 +56,10 @@ public class IssuedAssetsResource {
     @GET
     @Path("assets")
     public AssetInfo.AssetListInfo listAssets(
-            @QueryParam("after") @Schema(pattern = AssetDefinition.SYMBOL_PATTERN) @Nullable String after,
+            @QueryParam("after")
+                    @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
+                    @Nullable
+                    String after,
             @QueryParam("limit") @DefaultValue("25") @Min(1) @Max(100) int limit) {
         return assets.list(after, limit);
     }

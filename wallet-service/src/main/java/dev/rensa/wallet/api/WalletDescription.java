@@ -149,10 +149,22 @@ public final class WalletDescription implements OASFilter {
         if (path.contains("{")) {
             CommonErrors.add(operation, 404, "unknown-wallet, or another unknown id in the path");
         }
+        if (path.matches(".*/(assets|operations|payouts).*") || takes(operation, "asset")) {
+            CommonErrors.add(operation, 404, "unknown-asset");
+            CommonErrors.add(operation, 409, "no-assets");
+        }
+        if (path.equals("/wallets") && takes(operation, "after")) {
+            CommonErrors.add(operation, 404, "unknown-wallet, for `after`");
+        }
         if (operation.getRequestBody() != null) {
             CommonErrors.add(operation, 413, "body-too-large");
             CommonErrors.add(operation, 415, "unsupported-media-type");
         }
+    }
+
+    private static boolean takes(Operation operation, String parameter) {
+        return operation.getParameters() != null
+                && operation.getParameters().stream().map(Parameter::getName).anyMatch(parameter::equals);
     }
 
     /** Each role can come from a key or a token. */
