@@ -28,6 +28,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -85,7 +86,8 @@ public class AssetResource {
     @Operation(summary = "Lists the assets of the network with their totals, by symbol")
     public AssetViews.WalletAssetPage listAssets(
             @QueryParam("after")
-                    @Schema(description = "`next` of the previous page", pattern = AssetDefinition.SYMBOL_PATTERN)
+                    @Pattern(regexp = AssetDefinition.SYMBOL_PATTERN, message = "must be a symbol")
+                    @Schema(description = "`next` of the previous page")
                     @Nullable
                     String after,
             @QueryParam("limit")
