@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A project of its own. Run ./rensa install once, then mvn test here or in a copy of this folder. -->
+<!-- A project of its own. Run ./rensa install once, then mvn test here or in a copy of this folder.
+     The empty .mvn/jvm.config keeps Maven from using the options of the checkout, which need JDK 25. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>

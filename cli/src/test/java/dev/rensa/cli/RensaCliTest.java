@@ -88,6 +88,16 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldSayHowMuchAReclaimOfEverythingHasMoved() {
+        String lots =
+                "[{'kind':'reclaim','symbol':'POINT','quantity':'300'},{'kind':'reclaim','symbol':'POINT','quantity':'80'}]";
+        wallet.on("POST /wallets/c/operations", "{'id':'p1','state':'final','fee':0,'operations':" + lots + "}");
+
+        assertThat(run("reclaim all POINT --from hanako --to cafe").out())
+                .startsWith("Final: cafe moves 380 POINT from");
+    }
+
+    @Test
     void shouldNotRepeatAnIssueOfAFormerIssuer() {
         wallet.on(
                 "GET /transfers",

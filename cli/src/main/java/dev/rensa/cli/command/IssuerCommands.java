@@ -112,8 +112,16 @@ public final class IssuerCommands {
         Operation reclaim = part == null
                 ? Operation.reclaimAll(asset.symbol(), names.address(from), names.address(to))
                 : Operation.reclaim(part, names.address(from), names.address(to));
-        String what = part == null ? "all " + asset.symbol() : Display.amount(part);
-        perform(asset, reclaim, memo, sending, "moves " + what + " from " + from + " to " + to);
+        RensaWallet issuer = sending.issuer(asset);
+        Payment payment = sending.send(issuer.perform(reclaim).memo(memo).account(asset.issuerAccount()));
+        String moved = payment.operations().stream()
+                .filter(operation -> operation.kind().equals("reclaim"))
+                .flatMap(operation -> operation.quantity().stream())
+                .reduce(Quantity::plus)
+                .map(Display::amount)
+                .orElse(amount + " " + asset.symbol());
+        sending.session().terminal().result(payment.json());
+        sending.tell(payment, NameBook.of(issuer) + " moves " + moved + " from " + from + " to " + to);
     }
 
     /** Takes a phrase that follows the issuer's name. */

@@ -54,9 +54,10 @@ public final class KeyCommands {
                                 .distinct()
                                 .toList());
         session.terminal()
-                .note("Created the key " + name + " (" + key.role() + " of "
-                        + (wallets == null ? "all wallets" : String.join(", ", wallets))
-                        + "). Its secret is shown only now; use it as RENSA_API_KEY.");
+                .note(
+                        "Created the key " + name + " (" + key.role() + " of "
+                                + (wallets == null ? "all wallets" : String.join(", ", wallets))
+                                + "). Its secret is shown only now; use it as RENSA_API_KEY. Every call to this wallet needs a key.");
         session.terminal().result(key.json());
         session.terminal().say(key.secret().orElseThrow());
     }
