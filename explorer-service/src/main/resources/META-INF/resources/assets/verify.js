@@ -151,8 +151,9 @@ function show(outcome, reason) {
 
 async function check() {
   const turn = ++latest;
+  // The verdict on the previous file must not stand beside the name of this one.
+  show("none");
   if (!receipt.files.length) {
-    show("none");
     return;
   }
   let said;

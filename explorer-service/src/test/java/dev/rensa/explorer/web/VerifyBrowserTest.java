@@ -47,6 +47,8 @@ class VerifyBrowserTest extends BrowserStories {
     private static final Receipt RECEIPT =
             new FakeVotes(GENESIS).receipt(CHAIN, PAYMENT.id()).orElseThrow();
 
+    private static final String VERDICT = "#outcomes > section:visible";
+
     /** Which texts the page's code takes for valid receipts of the network. */
     private static final String VALID_ONES = """
         async ([genesis, receipts]) => {
@@ -87,6 +89,11 @@ class VerifyBrowserTest extends BrowserStories {
         assertThat(page.locator("[data-reason='anchor']")).isVisible();
         page.locator("#anchor").fill(RECEIPT.certificate().statement().epoch().toHex());
         assertThat(page.locator("#outcomes h2:visible")).hasText("The receipt is valid");
+
+        // The check of the next file waits for the genesis, which never arrives.
+        page.route("**/api/genesis", unanswered -> {});
+        setFile(page, "#receipt", "{}");
+        assertThat(page.locator(VERDICT)).hasCount(0);
     }
 
     @Test
@@ -267,7 +274,15 @@ class VerifyBrowserTest extends BrowserStories {
         return page.locator("[data-field='" + name + "']");
     }
 
+    /** Waits for the verdict, because some assertions fail at once on the elements of the previous one. */
     private static void choose(Page page, String field, String text) {
+        setFile(page, field, text);
+        if (!page.locator("#receipt").inputValue().isEmpty()) {
+            page.locator(VERDICT).waitFor();
+        }
+    }
+
+    private static void setFile(Page page, String field, String text) {
         page.locator(field)
                 .setInputFiles(new FilePayload("file.json", "application/json", text.getBytes(StandardCharsets.UTF_8)));
     }
