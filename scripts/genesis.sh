@@ -41,7 +41,7 @@ genesis_prepare() {
     [ -n "$quorum$genesis" ] && [ -z "$(genesis_file)" ] || return 0
     if [ -n "$quorum" ]; then
         genesis_run genesis --name 'Rensa quorum network' --symbol RNS --validators "$quorum" --for-tests \
-            --interval 500 ${rules:+--rules "$rules"} --directory "$folder" >/dev/null
+            ${rules:+--rules "$rules"} --directory "$folder" >/dev/null
     else
         source=$(dirname "$genesis")
         mkdir -p "$folder"

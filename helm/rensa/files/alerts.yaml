@@ -75,9 +75,13 @@ groups:
           description: Somebody else may control it, or its key is used twice. Too many such validators can split the ledger.
           runbook: docs/operations.md, RensaValidatorContradicts
       - alert: RensaNodeLagging
+        # Pods are read at different moments, in which a fast network makes hundreds of blocks. So a node must also
+        # be below the height that the network had a minute ago.
         expr: >-
           (max by (namespace, rensa) (rensa_chain_height) - on (namespace, rensa) group_right ()
           max by (namespace, rensa, pod) (rensa_chain_height)) > 12
+          and (max by (namespace, rensa) (rensa_chain_height offset 1m) - on (namespace, rensa) group_right ()
+          max by (namespace, rensa, pod) (rensa_chain_height)) > 0
         for: 10m
         labels:
           severity: warning

@@ -99,7 +99,7 @@ final class GenesisCommand implements Callable<Integer> {
     @Option(
             names = "--interval",
             description = "minimum time between blocks in milliseconds, up to a day (default: ${DEFAULT-VALUE})")
-    private long intervalMillis = 1_000;
+    private long intervalMillis = 100;
 
     @Option(
             names = "--heartbeat",
