@@ -56,6 +56,7 @@ final class ConsensusInbox {
             case QuorumMessage.Votes(var votes) ->
                 requireSigned(link, votes.stream().allMatch(validator::received));
             case QuorumMessage.Certificates(var certificates) -> {
+                peer.forgetUsed(block -> chain.find(block).isPresent());
                 certificates.forEach(peer::offers);
                 requireSigned(link, certificates.stream().allMatch(validator::received));
             }

@@ -7,6 +7,7 @@ import dev.rensa.protocol.quorum.VoteKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
 /** What the consensus keeps about one connection. All of it is bounded. Writer thread only. */
 final class QuorumPeer {
@@ -49,6 +50,16 @@ final class QuorumPeer {
             offered.putLast(certificate.statement().block(), certificate);
         }
         if (offered.size() > MAX_OFFERED) {
+            offered.pollFirstEntry();
+        }
+    }
+
+    /**
+     * Forgets the oldest certificates while their headers are stored. An honest peer sends each header after its
+     * certificate, so this leaves only the newest. One look-up at most is in vain, whatever a peer has offered.
+     */
+    void forgetUsed(Predicate<BlockHash> isStored) {
+        while (!offered.isEmpty() && isStored.test(offered.firstEntry().getKey())) {
             offered.pollFirstEntry();
         }
     }

@@ -6,6 +6,7 @@ import dev.rensa.node.gossip.Rebuild;
 import dev.rensa.node.peer.message.Message;
 import dev.rensa.node.quorum.QuorumNode;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.quorum.Certificate;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -34,6 +35,10 @@ final class Footprint {
 
     static int objectsOf(SimulatedNode node) {
         return of(node).seen.size();
+    }
+
+    static long certificatesOf(SimulatedNode node) {
+        return of(node).seen.stream().filter(Certificate.class::isInstance).count();
     }
 
     private static Footprint of(SimulatedNode node) {

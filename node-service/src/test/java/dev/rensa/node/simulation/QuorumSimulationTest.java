@@ -27,6 +27,10 @@ class QuorumSimulationTest {
             world.checkEverything();
             assertThat(world.nodes().getFirst().chain().head().height()).isGreaterThan(50);
             assertThat(world.slowestFinalityMillis()).isLessThan(1_000);
+            assertThat(world.nodes())
+                    .as("a node keeps only the newest certificates of each peer")
+                    .allMatch(node ->
+                            Footprint.certificatesOf(node) <= 2L * world.nodes().size());
             assertThat(world.accused()).isEmpty();
         });
     }
