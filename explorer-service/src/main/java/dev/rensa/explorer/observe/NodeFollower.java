@@ -1,5 +1,6 @@
 package dev.rensa.explorer.observe;
 
+import dev.rensa.service.node.StreamReader;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;

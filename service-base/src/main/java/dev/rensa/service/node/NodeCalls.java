@@ -1,5 +1,6 @@
 package dev.rensa.service.node;
 
+import java.net.http.HttpClient;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -63,6 +64,15 @@ public final class NodeCalls {
                 .readTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .register(new LenientJson())
                 .register(new StrictHandling());
+    }
+
+    /**
+     * The node's event stream, which is not opened yet.
+     *
+     * @param types names of the events that are wanted, separated by commas
+     */
+    public NodeEventStream events(HttpClient http, String types) {
+        return new HttpEventStream(http, url, types, timeout, LENIENT);
     }
 
     /**

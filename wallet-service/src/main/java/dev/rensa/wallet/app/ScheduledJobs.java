@@ -1,5 +1,7 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.transfer.tracking.BlockListener;
+import io.quarkus.runtime.ShutdownEvent;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
@@ -21,6 +23,7 @@ class ScheduledJobs {
     private final NodePool<Node> pool;
     private final Nodes nodes;
     private final Tracker tracker;
+    private final BlockListener listener;
     private final AccountSearch accountSearch;
     private final Bookkeeper bookkeeper;
     private final KeyRing ring;
@@ -30,8 +33,7 @@ class ScheduledJobs {
     ScheduledJobs(
             NodePool<Node> pool,
             Nodes nodes,
-            Tracker tracker,
-            AccountSearch accountSearch,
+            Tracker tracker, BlockListener listener, AccountSearch accountSearch,
             Bookkeeper bookkeeper,
             KeyRing ring,
             Vault vault,
@@ -39,6 +41,7 @@ class ScheduledJobs {
         this.pool = pool;
         this.nodes = nodes;
         this.tracker = tracker;
+ this.listener = listener;
         this.accountSearch = accountSearch;
         this.bookkeeper = bookkeeper;
         this.ring = ring;
@@ -52,6 +55,11 @@ class ScheduledJobs {
      */
     void start(@Observes StartupEvent event) {
         nodes.health();
+    }
+
+    /** The listener stops before the writer, on which it depends. */
+    void stop(@Observes ShutdownEvent event) {
+        listener.close();
     }
 
     /** Runs separately from node health checks, which must not wait for DNS. */

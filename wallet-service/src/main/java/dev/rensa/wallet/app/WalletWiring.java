@@ -1,5 +1,10 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.transfer.tracking.BlockListener;
+import dev.rensa.service.node.NodeCalls;
+import jakarta.enterprise.event.Observes;
+import io.quarkus.runtime.ShutdownEvent;
+import java.net.http.HttpClient;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -140,6 +145,19 @@ class WalletWiring {
                         production, config.networkHash().map(BlockHash::fromHex).orElse(null)),
                 clock);
     }
+
+    @Produces
+    @Singleton
+    BlockListener blockListener(Nodes nodes, Tracker tracker) {
+        HttpClient http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(config.connectTimeout())
+                .build();
+        return new BlockListener(
+                nodes, tracker, url -> new NodeCalls(url, config.requestTimeout()).events(http, "block"), clock);
+    }
+
+    
 
     @Produces
     @Singleton

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import java.util.function.LongFunction;
+import java.util.concurrent.TimeUnit;
+import java.util.Iterator;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
@@ -41,12 +44,15 @@ public final class Bookkeeper {
 
     private static final int MAX_STEPS_PER_ROUND = 50;
 
+    /** The longest wait for the step of another thread. */
+    private static final long MAX_WAIT_MILLIS = 500;
+
     private final Nodes nodes;
     private final BookStore store;
     private final FailureLog failures = new FailureLog(Bookkeeper.class);
 
-    /** Held during a step. Another thread then has nothing to add. */
-    private final ReentrantLock writing = new ReentrantLock();
+    /** Held during a step. It is fair, so that a question gets its turn between the steps of a long search. */
+    private final ReentrantLock writing = new ReentrantLock(true);
 
     private volatile @Nullable String missingHistory;
 
@@ -72,7 +78,7 @@ public final class Bookkeeper {
     boolean step() {
         Optional<Network> network = nodes.network();
         Optional<CanonicalChain> chain = nodes.chain();
-        if (network.isEmpty() || chain.isEmpty() || !writing.tryLock()) {
+        if (network.isEmpty() || chain.isEmpty() || !awaitTurn()) {
             return false;
         }
         try {
@@ -90,6 +96,15 @@ public final class Bookkeeper {
         }
     }
 
+    private boolean awaitTurn() {
+        try {
+            return writing.tryLock(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private boolean step(Network network, CanonicalChain chain) {
         Optional<FollowedBlock> followed = store.followedTip(network.hash());
         if (followed.isEmpty()) {
@@ -100,15 +115,34 @@ public final class Bookkeeper {
             store.startOver(network.hash());
             return true;
         }
-        if (!progress.tip().hash().equals(followed.get().hash())) {
-            return follow(network, chain, progress, followed.get());
+        if (isAt(progress, followed.get())) {
+            return check(network, chain, progress) || search(network, chain, progress);
         }
-        return check(network, chain, progress) || search(network, chain, progress);
+        if (!follow(network, chain, progress, followed.get())) {
+            return false;
+        }
+        // With fast blocks, the next step may find new ones again, and new accounts would never get their turn.
+        Optional<BookProgress> caughtUp = store.progress(network.hash()).filter(now -> isAt(now, followed.get()));
+        if (caughtUp.isPresent() && !check(network, chain, caughtUp.get())) {
+            search(network, chain, caughtUp.get());
+        }
+        return true;
+    }
+
+    private static boolean isAt(BookProgress progress, FollowedBlock followed) {
+        return progress.tip().hash().equals(followed.hash());
     }
 
     /** Only the tracker decides which chain counts. A node that is elsewhere changes nothing. */
     private boolean follow(Network network, CanonicalChain chain, BookProgress progress, FollowedBlock followed) {
         BookBlock tip = progress.tip();
+        Optional<List<Block>> recent = nodes.recentBlocks().between(tip.hash(), followed.hash());
+        if (recent.isPresent() && tip.height() >= 0) {
+            Iterator<Block> blocks = recent.get().iterator();
+            Batch batch = collect(network, _ -> Optional.of(blocks.next()), tip, followed.height(), false);
+            store.append(progress, batch.blocks(), batch.postings());
+            return true;
+        }
         if (!has(chain, followed.height(), followed.hash())) {
             return false;
         }
@@ -218,6 +252,11 @@ public final class Bookkeeper {
                     ? new Batch(List.of(first), covered(BlockPostings.of(genesis), inSearch))
                     : new Batch(List.of(), List.of());
         }
+        return collect(network, chain::block, after, lastHeight, inSearch);
+    }
+
+    private Batch collect(
+            Network network, LongFunction<Optional<Block>> source, BookBlock after, long lastHeight, boolean inSearch) {
         List<BookBlock> blocks = new ArrayList<>();
         List<Posting> postings = new ArrayList<>();
         BookBlock last = after;
@@ -225,7 +264,7 @@ public final class Bookkeeper {
         while (last.height() < lastHeight
                 && blocks.size() < MAX_BLOCKS_PER_STEP
                 && transactions < ENOUGH_TRANSACTIONS) {
-            Block block = chain.block(last.height() + 1).orElse(null);
+            Block block = source.apply(last.height() + 1).orElse(null);
             if (block == null || !block.header().parent().equals(last.hash())) {
                 break;
             }

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.books;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
@@ -76,10 +77,12 @@ public final class Books {
 
     /** Writes missing blocks itself, so that a payment is in the books as soon as the wallet reports it as mined. */
     private <T> T answer(BookSubject subject, BiFunction<SubjectBooks, Moments, T> question) {
+        AtomicLong presentHeight = new AtomicLong(Long.MAX_VALUE);
+        boolean mayHelp = true;
         for (int steps = 0; ; steps++) {
             try {
                 return store.read(reader -> {
-                    Moments moments = new Moments(reader);
+                    Moments moments = new Moments(reader, presentHeight);
                     Map<PublicKey, Integer> accounts = reader.accounts(subject.wallet(), subject.account())
                             .orElseThrow(
                                     () -> unread(
@@ -90,9 +93,11 @@ public final class Books {
             } catch (BooksException e) {
                 if (e.problem().status() != WalletProblem.BOOKS_BEHIND.status()
                         || steps == MAX_STEPS_PER_QUESTION
-                        || !bookkeeper.step()) {
+                        || !mayHelp) {
                     throw e;
                 }
+                // Another thread may have done the work, so the books are read once more in any case.
+                mayHelp = bookkeeper.step();
             }
         }
     }
@@ -114,7 +119,11 @@ public final class Books {
         private final Network network = nodes.requireNetwork();
         private final BookBlock tip;
 
-        Moments(BookReader reader) {
+        /** The height that counted as the present at the first attempt. Fast blocks would outrun a later one. */
+        private final AtomicLong presentHeight;
+
+        Moments(BookReader reader, AtomicLong presentHeight) {
+            this.presentHeight = presentHeight;
             this.reader = reader;
             if (tracker.reconciliation().missingBlocks() > 0) {
                 throw behind("the nodes lack blocks that the wallet has read");
@@ -183,7 +192,7 @@ public final class Books {
             if (!best.ready()) {
                 throw behind("the node is still catching up with the chain");
             }
-            long height = Math.max(best.height(), reader.followedHeight(network.hash()));
+            long height = presentHeight.accumulateAndGet(Math.max(best.height(), reader.followedHeight(network.hash())), Math::min);
             if (tip.height() < height) {
                 throw behind("the books are at height " + tip.height() + " of " + height);
             }

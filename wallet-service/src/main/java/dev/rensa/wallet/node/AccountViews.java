@@ -23,8 +23,8 @@ import java.util.stream.Gatherers;
 public final class AccountViews {
 
     /**
-     * Maximum age of a cached response, in milliseconds. Stale data is harmless, because the writer adds the funds that
-     * it has reserved since.
+     * Maximum age of a cached response, in milliseconds. The writer adds the funds that it has reserved since. A new
+     * block ends the age early, so that a client can spend what it has just seen arrive.
      */
     private static final long MAX_AGE_MILLIS = 200;
 
@@ -54,12 +54,12 @@ public final class AccountViews {
     public AccountView get(PublicKey account) {
         String address = new Address(nodes.requireNetwork().addressPrefix(), account).toString();
         long now = clock.millis();
-        Entry mine = new Entry(now);
+        Entry mine = new Entry(now, nodes.recentBlocks().addedCount());
         Entry shared = entries.compute(
                 address,
                 (key, present) -> present != null
                                 && now - present.askedAtMillis < MAX_AGE_MILLIS
-                                && !present.answer.isCompletedExceptionally()
+                                && present.blockCount >= mine.blockCount && !present.answer.isCompletedExceptionally()
                         ? present
                         : mine);
         if (shared == mine) {
@@ -108,9 +108,11 @@ public final class AccountViews {
     /** A request to a node, compared by identity. */
     private static final class Entry {
         private final long askedAtMillis;
+        private final long blockCount;
         private final CompletableFuture<AccountView> answer = new CompletableFuture<>();
 
-        Entry(long askedAtMillis) {
+        Entry(long askedAtMillis, long blockCount) {
+ this.blockCount = blockCount;
             this.askedAtMillis = askedAtMillis;
         }
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class Fees {
 
-    /** Maximum age of an estimate, in milliseconds. It is shorter than the block interval. */
+    /** Maximum age of an estimate, in milliseconds. */
     private static final long MAX_AGE_MILLIS = 1000;
 
     /** Unit of the node's advice, in bytes. */

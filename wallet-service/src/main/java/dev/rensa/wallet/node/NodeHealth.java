@@ -47,6 +47,11 @@ public record NodeHealth(
         return state == NodeState.IN_USE;
     }
 
+    /** Whether it is synced and has reached a height. */
+    boolean keepsUp(long height) {
+        return ready() && answer().height() >= height;
+    }
+
     boolean isOf(BlockHash network) {
         return status != null && network.toHex().equals(status.networkHash());
     }

@@ -47,8 +47,9 @@ final class NodeRanking {
      *
      * @param chosen the network served
      * @param best the node of that network with the most work
+     * @param keepsUpFrom a node at this height does not lag, because fast blocks arrive between the answers of nodes
      */
-    NodeHealth judge(Probe seen, @Nullable Network chosen, @Nullable Probe best) {
+    NodeHealth judge(Probe seen, @Nullable Network chosen, @Nullable Probe best, long keepsUpFrom) {
         BlockHash network = BlockHash.fromHex(seen.health().answer().networkHash());
         String refusal = refusal(seen.health().answer());
         if (refusal != null) {
@@ -58,13 +59,13 @@ final class NodeRanking {
             return seen.health().left(NodeState.OTHER_NETWORK, "it is on another network, " + network);
         }
         try {
-            return place(seen, best);
+            return place(seen, best, keepsUpFrom);
         } catch (NodeUnavailableException e) {
             return seen.health().left(NodeState.UNREACHABLE, "it does not report its blocks");
         }
     }
 
-    private static NodeHealth place(Probe seen, Probe best) {
+    private static NodeHealth place(Probe seen, Probe best, long keepsUpFrom) {
         StatusView status = seen.health().answer();
         StatusView bestStatus = best.health().answer();
         if (status.tip().equals(bestStatus.tip())) {
@@ -73,7 +74,7 @@ final class NodeRanking {
         long missing = missingBlocks(seen.health(), best.health());
         boolean behind = status.height() <= bestStatus.height() && agree(best, status.height(), status.tip());
         if (behind) {
-            return missing <= MAX_LAG_BLOCKS
+            return missing <= MAX_LAG_BLOCKS || seen.health().keepsUp(keepsUpFrom)
                     ? seen.health()
                     : seen.health()
                             .left(

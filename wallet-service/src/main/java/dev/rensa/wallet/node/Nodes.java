@@ -48,7 +48,14 @@ public final class Nodes {
     private final NodeRanking ranking;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
+    private final RecentBlocks recentBlocks = new RecentBlocks();
     private volatile @Nullable Network network;
+
+    /** On a quorum network, the URL of the node that stays the best one while it keeps up. */
+    private volatile @Nullable String preferred;
+
+    /** The height of the node with the most work at the last refresh. Guarded by this object. */
+    private long heightBefore = Long.MAX_VALUE;
 
     /** A pool for the wallet's nodes, which starts with the addresses that need no resolving. */
     public static NodePool<Node> pool(NodeSources sources, Function<URI, Node> client, Clock clock) {
@@ -85,10 +92,31 @@ public final class Nodes {
                 .filter(probe -> chosen != null && probe.health().isOf(chosen.hash()))
                 .max(Comparator.comparing(probe -> probe.health().work()))
                 .orElse(null);
+        long keepsUpFrom = chosen != null && chosen.isQuorum() ? heightBefore : Long.MAX_VALUE;
         List<NodeHealth> judged = inParallel(
-                seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best) : probe.health());
+                seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best, keepsUpFrom) : probe.health());
         withoutDuplicates(judged).forEach(this::record);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
+        heightBefore = best == null ? Long.MAX_VALUE : best.health().answer().height();
+        prefer(keepsUpFrom);
+    }
+
+    /**
+     * With several blocks per second, the node that answers last has the most work. Changing to it at each refresh
+     * would show the wallet a chain that goes back and forth.
+     */
+    private void prefer(long keepsUpFrom) {
+        List<NodeHealth> usable = health().stream().filter(NodeHealth::usable).toList();
+        Network chosen = network;
+        if (chosen == null || !chosen.isQuorum()) {
+            preferred = null;
+        } else if (usable.stream().noneMatch(each -> each.url().equals(preferred) && each.keepsUp(keepsUpFrom))) {
+            preferred = usable.stream().min(NodeHealth.BEST_FIRST).map(NodeHealth::url).orElse(null);
+        }
+    }
+
+    public RecentBlocks recentBlocks() {
+        return recentBlocks;
     }
 
     /** The network served, empty until a node has answered. */
@@ -117,10 +145,13 @@ public final class Nodes {
 
     /** The usable nodes, the best first. */
     public List<Node> usable() {
+        String first = preferred;
+        Comparator<NodeHealth> order = Comparator.comparing((NodeHealth each) -> !each.url().equals(first))
+                .thenComparing(NodeHealth.BEST_FIRST);
         return source.get().stream()
                 .map(node -> new NodeRanking.Probe(node, healthOf(node)))
                 .filter(probe -> probe.health().usable())
-                .sorted(Comparator.comparing(NodeRanking.Probe::health, NodeHealth.BEST_FIRST))
+                .sorted(Comparator.comparing(NodeRanking.Probe::health, order))
                 .map(NodeRanking.Probe::node)
                 .toList();
     }

@@ -17,6 +17,10 @@
 /// **Transfers are submitted in groups.** A single transfer leaves at once. Under load, submissions follow each
 /// other after at least 25 ms.
 ///
+/// **Blocks of a quorum network are read when a node announces them** (`BlockListener`). Such a block costs one request
+/// and one commit, in which its transfers become mined and final. Everything else stays in the tracker's rounds, once
+/// a second: forks, resets, stalled transfers, and blocks that no event named.
+///
 /// **A final transfer can be reopened.** After a reorganisation deeper than the configured confirmations, the
 /// wallet returns the transfer to `submitted` and submits the same bytes again.
 ///

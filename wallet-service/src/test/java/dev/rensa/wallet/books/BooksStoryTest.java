@@ -1,5 +1,8 @@
 package dev.rensa.wallet.books;
 
+import dev.rensa.wallet.node.NodesPolicy;
+import dev.rensa.wallet.node.Nodes;
+import java.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,10 +205,15 @@ class BooksStoryTest {
         bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
         BookStore store = new JdbcBookStore(bench.database());
 
+        // As after a restart, the blocks that the tracker has read are not in memory.
+        Nodes nodes = new Nodes(List.of(node, full), new NodesPolicy(false, null), Clock.systemUTC());
+        Bookkeeper restarted = new Bookkeeper(nodes, store);
+        nodes.refresh();
+
         full.setDown(true);
-        bookkeeper.round();
-        bench.nodes().refresh();
-        bookkeeper.round();
+        restarted.round();
+        nodes.refresh();
+        restarted.round();
         assertThat(store.progress(chain.network()).orElseThrow().tip().height()).isZero();
 
         full.setDown(false);

@@ -91,6 +91,25 @@ class NodesTest {
     }
 
     @Test
+    void shouldStayWithANodeOfAQuorumNetworkWhileItKeepsUp() {
+        FakeChain early = FakeChain.quorum();
+        FakeChain late = FakeChain.quorum();
+        early.mine(1);
+        Nodes nodes = nodes(new FakeNode("http://late", late), new FakeNode("http://early", early));
+
+        early.mine(10);
+        late.mine(20);
+        nodes.refresh();
+
+        assertThat(nodes.usable()).extracting(Node::url).containsExactly("http://early", "http://late");
+
+        early.mine(8);
+        nodes.refresh();
+
+        assertThat(nodes.usable()).extracting(Node::url).containsExactly("http://late", "http://early");
+    }
+
+    @Test
     void shouldLeaveOutALongerBranchThatHasLessWork() {
         FakeChain easy = FakeChain.development();
         main.mine(20);

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import dev.rensa.wallet.node.RecentBlocks;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
@@ -43,6 +44,7 @@ final class ChainFollower {
     private static final Logger LOG = Logger.getLogger(ChainFollower.class);
 
     private final BlockHash network;
+    private final boolean isQuorum;
 
     private final TransferWriter writer;
     private final ReceivedStore received;
@@ -52,6 +54,7 @@ final class ChainFollower {
 
     private final FollowedChain recorded;
     private final NavigableMap<Long, BlockHash> followed;
+    private final RecentBlocks recent;
     private final ForkFinder forks;
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
@@ -77,14 +80,15 @@ final class ChainFollower {
             TransferStore store,
             ReconciliationStore reconciliation,
             ReceivedStore received,
-            Assets assets,
-            TransferWriter writer,
+            Assets assets, RecentBlocks recent, TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {
         this.network = network.hash();
 
         this.writer = writer;
         this.received = received;
+ this.recent = recent;
+ this.isQuorum = network.isQuorum();
 
         this.confirmations = confirmations;
         this.monitor = monitor;
@@ -211,10 +215,29 @@ final class ChainFollower {
         }
         resetDetector.forget();
         try {
-            connect(chain, fork, status);
+            connect(chain, fork, status.height(), new BigInteger(status.work()));
             return true;
         } catch (UnknownHistoryException e) {
             return skipUnavailable(chain, fork, status, e);
+        }
+    }
+
+    /**
+     * On a quorum network, connects the blocks up to a height that the best node has named. Such blocks are final, so
+     * each costs one request. A block that does not continue the followed chain is left to {@link #follow}.
+     */
+    void extend(CanonicalChain chain, long tipHeight) {
+        StatusView status = seen;
+        if (!isQuorum || status == null || followed.isEmpty() || tipHeight <= height()) {
+            return;
+        }
+        long target = Math.min(tipHeight, height() + MAX_BLOCKS_PER_ROUND);
+        // The work of each of these blocks is 1.
+        BigInteger work = new BigInteger(status.work()).add(BigInteger.valueOf(target - status.height()));
+        try {
+            connect(chain, new FollowedBlock(height(), followed.lastEntry().getValue()), target, work);
+        } catch (UnknownHistoryException e) {
+            LOG.debugf("the next round handles missing blocks: %s", e.getMessage());
         }
     }
 
@@ -253,12 +276,12 @@ final class ChainFollower {
         return new BigInteger(status.work()).compareTo(recorded.bestWork()) < 0;
     }
 
-    private void connect(CanonicalChain chain, FollowedBlock shared, StatusView status) {
-        BigInteger work = recorded.bestWork().max(new BigInteger(status.work()));
+    private void connect(CanonicalChain chain, FollowedBlock shared, long tipHeight, BigInteger tipWork) {
+ BigInteger work = recorded.bestWork().max(tipWork);
         long fork = shared.height();
         FollowedBlock disconnectFrom = shared;
         BlockHash parent = shared.hash();
-        long target = Math.min(status.height(), fork + MAX_BLOCKS_PER_ROUND);
+        long target = Math.min(tipHeight, fork + MAX_BLOCKS_PER_ROUND);
         List<FollowedBlock> connected = new ArrayList<>();
         List<Block> blocks = new ArrayList<>();
         for (long height = fork + 1; height <= target; height++) {
@@ -270,6 +293,7 @@ final class ChainFollower {
             }
             parent = block.get().hash();
             blocks.add(block.get());
+ recent.add(block.get());
             dated = DatedBlock.of(block.get());
             connected.add(new FollowedBlock(height, parent));
             if (connected.size() == MAX_BLOCKS_PER_COMMIT) {

@@ -110,6 +110,8 @@ final class StalledTransferCheck {
 
     private void check(Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender) {
         AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
+        // Fast blocks would otherwise put most views ahead of the wallet, and no transfer could end.
+        follower.extend(chain, view.height());
         List<Transfer> displaced = new ArrayList<>();
         outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.

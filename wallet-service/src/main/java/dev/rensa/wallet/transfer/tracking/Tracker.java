@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.tracking;
 
+import java.util.function.BiConsumer;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
@@ -28,7 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps open transfers in step with the chain, round by round. Not thread-safe. */
+/** Keeps open transfers in step with the chain, round by round. Thread-safe. */
 public final class Tracker {
 
     private static final Logger LOG = Logger.getLogger(Tracker.class);
@@ -45,8 +46,8 @@ public final class Tracker {
 
     private final FailureLog searchFailures = new FailureLog(HistorySearch.class);
 
-    /** Held while a round is under way. */
-    private final ReentrantLock rounds = new ReentrantLock();
+    /** Held while a round is under way. It is fair, so that neither rounds nor new blocks keep the other waiting. */
+    private final ReentrantLock rounds = new ReentrantLock(true);
 
     /** Absent before the first round and after a failure. Guarded by {@link #rounds}. */
     private @Nullable Session session;
@@ -88,13 +89,24 @@ public final class Tracker {
     /** Follows the chain and periodically checks stalled transfers. Does nothing without a usable node. */
     public void round() {
         monitor.report();
-        rounds.lock();
         try {
-            track();
+            guarded(this::track);
         } finally {
-            rounds.unlock();
             monitor.report();
         }
+    }
+
+    /**
+     * Connects the blocks up to a height that the best node has announced, without the rest of a round. Some checks
+     * count rounds as seconds, so rounds must not become more frequent.
+     */
+    public void advance(long announced) {
+        guarded((network, chain) -> {
+            if (session != null && session.follower().network().equals(network.hash())) {
+                session.follower().extend(chain, announced);
+                height = session.follower().height();
+            }
+        });
     }
 
     /** The parts that keep state about one network. They are discarded together. */
@@ -117,14 +129,10 @@ public final class Tracker {
         return monitor;
     }
 
-    private void track() {
-        Optional<Network> network = nodes.network();
-        Optional<CanonicalChain> chain = nodes.chain();
-        if (network.isEmpty() || chain.isEmpty()) {
-            return;
-        }
+    private void guarded(BiConsumer<Network, CanonicalChain> work) {
+        rounds.lock();
         try {
-            track(network.get(), chain.get());
+            nodes.network().ifPresent(network -> nodes.chain().ifPresent(chain -> work.accept(network, chain)));
         } catch (NodeUnavailableException e) {
             LOG.debugf("a round of tracking ended early: %s", e.getMessage());
         } catch (DatabaseException
@@ -134,6 +142,8 @@ public final class Tracker {
                 | IllegalStateException e) {
             LOG.warn("a tracking round failed; reloading the state from the database", e);
             session = null;
+        } finally {
+            rounds.unlock();
         }
     }
 
@@ -145,6 +155,7 @@ public final class Tracker {
         height = current.height();
         if (onChain) {
             checkTransfers(network, chain, current, parts.stalled());
+ height = current.height();
         }
         long missing = current.missingBlocks();
         reconciliation = writer.call(network.hash(), state -> {
@@ -186,8 +197,8 @@ public final class Tracker {
             int confirmations = network.confirmations(settings.confirmations());
             Assets assets = new Assets(nodes);
             ChainFollower follower = new ChainFollower(
-                    network, store, reconciliationStore, received, assets, writer, confirmations, monitor);
-            // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
+                    network, store, reconciliationStore, received, assets, nodes.recentBlocks(), writer, confirmations, monitor);
+ // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             session = new Session(

@@ -1,13 +1,12 @@
-package dev.rensa.explorer.observe;
+package dev.rensa.service.node;
 
 import dev.rensa.protocol.api.NodeEvent;
-import dev.rensa.service.node.NodeEventStream;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one event stream of a node open, on a thread of its own. */
-final class StreamReader {
+public final class StreamReader {
 
     /** Delay before reconnecting. It is short, because resuming from the last position is cheap. */
     static final long RETRY_MILLIS = 1_000;
@@ -20,18 +19,18 @@ final class StreamReader {
     private volatile long triedMillis = -RETRY_MILLIS;
     private volatile @Nullable Thread thread;
 
-    StreamReader(NodeEventStream stream, String name, Consumer<NodeEvent> events) {
+    public StreamReader(NodeEventStream stream, String name, Consumer<NodeEvent> events) {
         this.stream = stream;
         this.name = name;
         this.events = events;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return open;
     }
 
     /** Opens the stream unless it is open or was tried a moment ago. Called by one thread at a time. */
-    void openIfDue(long nowMillis) {
+    public void openIfDue(long nowMillis) {
         if (thread == null && nowMillis - triedMillis >= RETRY_MILLIS) {
             triedMillis = nowMillis;
             Thread reader = Thread.ofVirtual().name(name).unstarted(this::read);
@@ -45,7 +44,7 @@ final class StreamReader {
         try {
             stream.read(() -> open = true, events);
         } catch (IOException e) {
-            // Polling is the fall-back; the page says which of the two each node is followed by.
+            // Polling is the fall-back.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -54,7 +53,7 @@ final class StreamReader {
         }
     }
 
-    void stop() {
+    public void stop() {
         Thread reader = thread;
         if (reader != null) {
             reader.interrupt();
