@@ -1,6 +1,5 @@
 package dev.rensa.explorer.observe;
 
-import dev.rensa.service.node.StreamReader;
 import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.api.NodeEvent.BlockConnected;
@@ -11,6 +10,7 @@ import dev.rensa.protocol.api.NodeEvent.TransactionChanged;
 import dev.rensa.protocol.api.NodeEvent.ValidatorChanged;
 import dev.rensa.service.node.NodeSources.Contact;
 import dev.rensa.service.node.NodeUnavailableException;
+import dev.rensa.service.node.StreamReader;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Executor;

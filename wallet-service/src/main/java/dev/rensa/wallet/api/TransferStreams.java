@@ -48,7 +48,11 @@ public final class TransferStreams implements AutoCloseable {
     /** A listener that reads nothing for this long is disconnected. It can resume from its position. */
     private static final long STALL_SECONDS = 60;
 
+    /** Polling finds the events that other replicas write. */
     private static final long POLL_MILLIS = 200;
+
+    /** The shortest time between two looks. Each look makes all listeners read. */
+    private static final long PAUSE_MILLIS = 25;
 
     private static final Logger LOG = Logger.getLogger(TransferStreams.class);
 
@@ -59,6 +63,7 @@ public final class TransferStreams implements AutoCloseable {
     private final Map<String, Integer> listeners = new HashMap<>();
 
     private final Semaphore reads = new Semaphore(MAX_READS);
+    private final Semaphore written = new Semaphore(0);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition news = lock.newCondition();
 
@@ -88,6 +93,13 @@ public final class TransferStreams implements AutoCloseable {
      * @param gap whether the listener's position was not in this log
      */
     record Line(EventPosition place, @Nullable Notice notice, boolean gap) {}
+
+    /** Says that this process may have written events, so that listeners need not wait for the next poll. */
+    public void wake() {
+        if (listenerCount() > 0) {
+            written.release();
+        }
+    }
 
     /** Returns the number of listeners. */
     public int listenerCount() {
@@ -275,10 +287,13 @@ public final class TransferStreams implements AutoCloseable {
     }
 
     private void watch() throws InterruptedException {
-        Thread.sleep(POLL_MILLIS);
+        if (written.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            written.drainPermits();
+        }
         try {
             if (listenerCount() > 0) {
                 announce(end());
+                Thread.sleep(PAUSE_MILLIS);
             }
         } catch (DatabaseException e) {
             LOG.debug("the log of transfers could not be read", e);

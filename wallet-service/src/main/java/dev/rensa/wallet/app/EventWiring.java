@@ -6,6 +6,7 @@ import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.WebhookBodies;
 import dev.rensa.wallet.key.SealedTexts;
 import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import dev.rensa.wallet.webhook.Dispatcher;
 import dev.rensa.wallet.webhook.HostRule;
 import dev.rensa.wallet.webhook.Retries;
@@ -34,8 +35,10 @@ class EventWiring {
 
     @Produces
     @Singleton
-    TransferStreams transferStreams(TransferFeed feed) {
-        return new TransferStreams(feed, HEARTBEAT_MILLIS);
+    TransferStreams transferStreams(TransferFeed feed, TransferWriter writer) {
+        TransferStreams streams = new TransferStreams(feed, HEARTBEAT_MILLIS);
+        writer.listeners().add(_ -> streams.wake());
+        return streams;
     }
 
     void close(@Disposes TransferStreams streams) {

@@ -1,7 +1,5 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.transfer.tracking.BlockListener;
-import io.quarkus.runtime.ShutdownEvent;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
@@ -9,8 +7,10 @@ import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
+import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.webhook.Dispatcher;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.event.Observes;
@@ -33,7 +33,9 @@ class ScheduledJobs {
     ScheduledJobs(
             NodePool<Node> pool,
             Nodes nodes,
-            Tracker tracker, BlockListener listener, AccountSearch accountSearch,
+            Tracker tracker,
+            BlockListener listener,
+            AccountSearch accountSearch,
             Bookkeeper bookkeeper,
             KeyRing ring,
             Vault vault,
@@ -41,7 +43,7 @@ class ScheduledJobs {
         this.pool = pool;
         this.nodes = nodes;
         this.tracker = tracker;
- this.listener = listener;
+        this.listener = listener;
         this.accountSearch = accountSearch;
         this.bookkeeper = bookkeeper;
         this.ring = ring;

@@ -19,13 +19,18 @@ import jakarta.inject.Singleton;
 @Singleton
 class WalletMetrics {
 
-    void register(@Observes StartupEvent event, MeterRegistry registry, TransferWriter writer, Nodes nodes) {
+    void register(
+            @Observes StartupEvent event,
+            MeterRegistry registry,
+            TransferWriter writer,
+            OutcomeCounts outcomes,
+            Nodes nodes) {
         FunctionCounter.builder("rensa.wallet.transfers.accepted", writer, TransferWriter::acceptedCount)
                 .baseUnit("transfers")
                 .description("Transfers accepted since the start")
                 .register(registry);
         for (OutcomeCounts.Ending ending : OutcomeCounts.Ending.values()) {
-            FunctionCounter.builder("rensa.wallet.transfers.ended", writer.outcomeCounts(), all -> all.count(ending))
+            FunctionCounter.builder("rensa.wallet.transfers.ended", outcomes, all -> all.count(ending))
                     .baseUnit("transfers")
                     .tag("state", ending.code())
                     .description("Transfers that ended since the start, by outcome")

@@ -1,14 +1,10 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.transfer.tracking.BlockListener;
-import dev.rensa.service.node.NodeCalls;
-import jakarta.enterprise.event.Observes;
-import io.quarkus.runtime.ShutdownEvent;
-import java.net.http.HttpClient;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
 import dev.rensa.service.database.PoolerCheck;
+import dev.rensa.service.node.NodeCalls;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.service.node.NodeSources;
 import dev.rensa.wallet.api.view.Presenter;
@@ -21,6 +17,7 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.agroal.api.AgroalDataSource;
@@ -31,6 +28,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -156,8 +154,6 @@ class WalletWiring {
         return new BlockListener(
                 nodes, tracker, url -> new NodeCalls(url, config.requestTimeout()).events(http, "block"), clock);
     }
-
-    
 
     @Produces
     @Singleton

@@ -1,8 +1,5 @@
 package dev.rensa.wallet.books;
 
-import java.util.function.LongFunction;
-import java.util.concurrent.TimeUnit;
-import java.util.Iterator;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.block.Block;
@@ -20,11 +17,14 @@ import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.writer.FailureLog;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;

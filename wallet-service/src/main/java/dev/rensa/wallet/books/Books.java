@@ -1,6 +1,5 @@
 package dev.rensa.wallet.books;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.books.BookPeriod;
@@ -16,6 +15,7 @@ import dev.rensa.wallet.transfer.tracking.Tracker;
 import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -192,7 +192,8 @@ public final class Books {
             if (!best.ready()) {
                 throw behind("the node is still catching up with the chain");
             }
-            long height = presentHeight.accumulateAndGet(Math.max(best.height(), reader.followedHeight(network.hash())), Math::min);
+            long height = presentHeight.accumulateAndGet(
+                    Math.max(best.height(), reader.followedHeight(network.hash())), Math::min);
             if (tip.height() < height) {
                 throw behind("the books are at height " + tip.height() + " of " + height);
             }

@@ -59,7 +59,8 @@ public final class AccountViews {
                 address,
                 (key, present) -> present != null
                                 && now - present.askedAtMillis < MAX_AGE_MILLIS
-                                && present.blockCount >= mine.blockCount && !present.answer.isCompletedExceptionally()
+                                && present.blockCount >= mine.blockCount
+                                && !present.answer.isCompletedExceptionally()
                         ? present
                         : mine);
         if (shared == mine) {
@@ -112,7 +113,7 @@ public final class AccountViews {
         private final CompletableFuture<AccountView> answer = new CompletableFuture<>();
 
         Entry(long askedAtMillis, long blockCount) {
- this.blockCount = blockCount;
+            this.blockCount = blockCount;
             this.askedAtMillis = askedAtMillis;
         }
     }

@@ -94,7 +94,8 @@ public final class Nodes {
                 .orElse(null);
         long keepsUpFrom = chosen != null && chosen.isQuorum() ? heightBefore : Long.MAX_VALUE;
         List<NodeHealth> judged = inParallel(
-                seen, probe -> probe.health().usable() ? ranking.judge(probe, chosen, best, keepsUpFrom) : probe.health());
+                seen,
+                probe -> probe.health().usable() ? ranking.judge(probe, chosen, best, keepsUpFrom) : probe.health());
         withoutDuplicates(judged).forEach(this::record);
         health.keySet().retainAll(nodes.stream().map(Node::url).toList());
         heightBefore = best == null ? Long.MAX_VALUE : best.health().answer().height();
@@ -111,7 +112,10 @@ public final class Nodes {
         if (chosen == null || !chosen.isQuorum()) {
             preferred = null;
         } else if (usable.stream().noneMatch(each -> each.url().equals(preferred) && each.keepsUp(keepsUpFrom))) {
-            preferred = usable.stream().min(NodeHealth.BEST_FIRST).map(NodeHealth::url).orElse(null);
+            preferred = usable.stream()
+                    .min(NodeHealth.BEST_FIRST)
+                    .map(NodeHealth::url)
+                    .orElse(null);
         }
     }
 
@@ -146,7 +150,8 @@ public final class Nodes {
     /** The usable nodes, the best first. */
     public List<Node> usable() {
         String first = preferred;
-        Comparator<NodeHealth> order = Comparator.comparing((NodeHealth each) -> !each.url().equals(first))
+        Comparator<NodeHealth> order = Comparator.comparing(
+                        (NodeHealth each) -> !each.url().equals(first))
                 .thenComparing(NodeHealth.BEST_FIRST);
         return source.get().stream()
                 .map(node -> new NodeRanking.Probe(node, healthOf(node)))

@@ -139,7 +139,7 @@ class ChangeTest {
         Transfer next = bench.pay(faucet, RECIPIENT, 6, "next").join().transfer();
         bench.runUntil(() -> bench.isIn(next, TransferState.FINAL));
         assertThat(bench.current(next).nonce()).isEqualTo(1);
-        OutcomeCounts outcomeCounts = bench.engine().writer().outcomeCounts();
+        OutcomeCounts outcomeCounts = bench.engine().outcomeCounts();
         assertThat(outcomeCounts.count(OutcomeCounts.Ending.CANCELLED)).isEqualTo(1);
         assertThat(outcomeCounts.count(OutcomeCounts.Ending.REPLACED)).isZero();
         assertThat(outcomeCounts.count(OutcomeCounts.Ending.FINAL)).isEqualTo(1);

@@ -297,7 +297,7 @@ class NonceStoryTest {
         bench.runUntil(() -> bench.isIn(later, TransferState.FINAL));
 
         assertThat(bench.current(early).state()).isEqualTo(TransferState.EXPIRED);
-        assertThat(bench.engine().writer().outcomeCounts().count(OutcomeCounts.Ending.EXPIRED))
+        assertThat(bench.engine().outcomeCounts().count(OutcomeCounts.Ending.EXPIRED))
                 .isEqualTo(1);
         assertThat(chain.balance(RECIPIENT)).isEqualTo(7);
         assertThat(bench.transfers(faucet.wallet()))

@@ -2,8 +2,11 @@ package dev.rensa.wallet.api.waiting;
 
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.loop.WorkLoop;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEnds;
 import dev.rensa.wallet.transfer.TransferId;
+import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.writer.TransferWriter;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.event.Observes;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** Completes futures when their transfers or payouts have ended, or when their time is over. Thread-safe. */
@@ -27,6 +31,7 @@ class EndWatch implements AutoCloseable {
     /** Each waiting request keeps a connection. */
     static final int MAX_WAITING = 4_096;
 
+    /** Between two looks at the database. Only there does a replica see what the others have ended. */
     private static final Duration POLL = Duration.ofMillis(10);
 
     /** The pause is at least this multiple of the last look, so that waiting leaves the database to the payments. */
@@ -37,18 +42,45 @@ class EndWatch implements AutoCloseable {
     private record Wait(TransferId id, boolean isPayout, CompletableFuture<Boolean> over) {}
 
     private final TransferEnds ends;
+    private final boolean isShared;
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
     private final Semaphore room = new Semaphore(MAX_WAITING);
+
+    /** Gets a permit for each new wait, and for each commit that may have ended a payout. */
     private final Semaphore arrivals = new Semaphore(0);
+
     private final WorkLoop loop;
 
     /** The version at the last look. The loop's thread only. */
     private long seen = -1;
 
-    EndWatch(TransferEnds ends) {
+    EndWatch(TransferEnds ends, TransferWriter writer) {
         this.ends = ends;
+        this.isShared = writer.isShared();
         this.loop = new WorkLoop("transfer-ends", Duration.ofSeconds(1), Duration.ofSeconds(1), this::step);
         loop.start();
+        writer.listeners().add(this::committed);
+    }
+
+    private void committed(List<Transition> steps) {
+        if (waits.isEmpty()) {
+            return;
+        }
+        Set<TransferId> ended = steps.stream()
+                .map(Transition::after)
+                .filter(transfer -> !transfer.state().isOpen())
+                .map(Transfer::id)
+                .collect(Collectors.toSet());
+        if (ended.isEmpty()) {
+            return;
+        }
+        for (Wait wait : waits) {
+            if (wait.isPayout()) {
+                arrivals.release();
+            } else if (ended.contains(wait.id())) {
+                wait.over().complete(true);
+            }
+        }
     }
 
     /** A future that says whether it has ended. Empty if too many wait already, or the wallet is stopping. */
@@ -73,14 +105,15 @@ class EndWatch implements AutoCloseable {
 
     private void step() throws InterruptedException {
         boolean hasArrivals = arrivals.drainPermits() > 0;
-        if (waits.isEmpty()) {
+        // Without replicas, every end is announced. Only a failed look must be repeated.
+        if (waits.isEmpty() || (!isShared && !hasArrivals && seen >= 0)) {
             arrivals.acquire();
             arrivals.release();
             return;
         }
         long start = System.nanoTime();
         try {
-            long version = ends.version();
+            long version = isShared ? ends.version() : 0;
             if (hasArrivals || version != seen) {
                 look(List.copyOf(waits));
                 seen = version;

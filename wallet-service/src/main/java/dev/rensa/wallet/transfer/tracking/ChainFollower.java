@@ -1,12 +1,12 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import dev.rensa.wallet.node.RecentBlocks;
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
+import dev.rensa.wallet.node.RecentBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -80,15 +80,17 @@ final class ChainFollower {
             TransferStore store,
             ReconciliationStore reconciliation,
             ReceivedStore received,
-            Assets assets, RecentBlocks recent, TransferWriter writer,
+            Assets assets,
+            RecentBlocks recent,
+            TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {
         this.network = network.hash();
 
         this.writer = writer;
         this.received = received;
- this.recent = recent;
- this.isQuorum = network.isQuorum();
+        this.recent = recent;
+        this.isQuorum = network.isQuorum();
 
         this.confirmations = confirmations;
         this.monitor = monitor;
@@ -277,7 +279,7 @@ final class ChainFollower {
     }
 
     private void connect(CanonicalChain chain, FollowedBlock shared, long tipHeight, BigInteger tipWork) {
- BigInteger work = recorded.bestWork().max(tipWork);
+        BigInteger work = recorded.bestWork().max(tipWork);
         long fork = shared.height();
         FollowedBlock disconnectFrom = shared;
         BlockHash parent = shared.hash();
@@ -293,7 +295,7 @@ final class ChainFollower {
             }
             parent = block.get().hash();
             blocks.add(block.get());
- recent.add(block.get());
+            recent.add(block.get());
             dated = DatedBlock.of(block.get());
             connected.add(new FollowedBlock(height, parent));
             if (connected.size() == MAX_BLOCKS_PER_COMMIT) {

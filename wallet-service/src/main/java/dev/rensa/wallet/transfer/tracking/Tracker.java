@@ -1,6 +1,5 @@
 package dev.rensa.wallet.transfer.tracking;
 
-import java.util.function.BiConsumer;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Assets;
@@ -23,9 +22,9 @@ import dev.rensa.wallet.transfer.writer.WriterTimeoutException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +154,7 @@ public final class Tracker {
         height = current.height();
         if (onChain) {
             checkTransfers(network, chain, current, parts.stalled());
- height = current.height();
+            height = current.height();
         }
         long missing = current.missingBlocks();
         reconciliation = writer.call(network.hash(), state -> {
@@ -197,8 +196,16 @@ public final class Tracker {
             int confirmations = network.confirmations(settings.confirmations());
             Assets assets = new Assets(nodes);
             ChainFollower follower = new ChainFollower(
-                    network, store, reconciliationStore, received, assets, nodes.recentBlocks(), writer, confirmations, monitor);
- // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
+                    network,
+                    store,
+                    reconciliationStore,
+                    received,
+                    assets,
+                    nodes.recentBlocks(),
+                    writer,
+                    confirmations,
+                    monitor);
+            // Following resumes from the stored blocks, which may differ from those that the transfers in memory were
             // tracked on.
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             session = new Session(

@@ -9,6 +9,7 @@ import dev.rensa.wallet.transfer.ReconciliationStore;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.writer.FollowUpCommands;
 import dev.rensa.wallet.transfer.writer.Outbox;
+import dev.rensa.wallet.transfer.writer.OutcomeCounts;
 import dev.rensa.wallet.transfer.writer.Payouts;
 import dev.rensa.wallet.transfer.writer.Signer;
 import dev.rensa.wallet.transfer.writer.SubmissionResults;
@@ -27,6 +28,7 @@ public final class TransferEngine implements AutoCloseable {
 
     private final TransferWriter writer;
     private final TransactionBroadcaster broadcaster;
+    private final OutcomeCounts outcomeCounts;
     private final Tracker tracker;
     private final TransferReplacements replacements;
     private final Payouts payouts;
@@ -47,6 +49,7 @@ public final class TransferEngine implements AutoCloseable {
         Outbox outbox = new Outbox();
         this.writer = new TransferWriter(
                 store, reconciliation, leaseStore, settings.lease(), new Signer(wallets), random, clock, outbox);
+        this.outcomeCounts = new OutcomeCounts(writer);
         FollowUpCommands followUps = new FollowUpCommands(writer, outbox);
         this.payouts = new Payouts(writer, payoutStore, followUps);
         this.replacements = new TransferReplacements(writer, outbox);
@@ -65,6 +68,12 @@ public final class TransferEngine implements AutoCloseable {
     @Singleton
     public TransferReplacements replacements() {
         return replacements;
+    }
+
+    @Produces
+    @Singleton
+    public OutcomeCounts outcomeCounts() {
+        return outcomeCounts;
     }
 
     @Produces

@@ -33,14 +33,15 @@ public final class OutcomeCounts {
 
     private final Map<Ending, LongAdder> counts = new EnumMap<>(Ending.class);
 
-    OutcomeCounts() {
+    /** Counts the transfers that this writer ends from now on. */
+    public OutcomeCounts(TransferWriter writer) {
         for (Ending ending : Ending.values()) {
             counts.put(ending, new LongAdder());
         }
+        writer.listeners().add(this::count);
     }
 
-    /** Counts the committed steps that end a transfer. */
-    void count(Collection<Transition> committed) {
+    private void count(Collection<Transition> committed) {
         for (Transition transition : committed) {
             Transfer after = transition.after();
             if (!after.state().isOpen()) {

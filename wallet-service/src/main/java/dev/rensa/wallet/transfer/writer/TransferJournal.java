@@ -37,7 +37,7 @@ public final class TransferJournal {
     private final ReplicaId replica;
     private final TransferId.Source ids;
     private final Clock clock;
-    private final OutcomeCounts outcomeCounts;
+    private final CommitListeners listeners;
     private final OpenTransfers open = new OpenTransfers();
     private final UncheckedTransfers unchecked = new UncheckedTransfers();
     private final List<Transition> uncommitted = new ArrayList<>();
@@ -52,13 +52,13 @@ public final class TransferJournal {
             ReplicaId replica,
             TransferId.Source ids,
             Clock clock,
-            OutcomeCounts outcomeCounts) {
+            CommitListeners listeners) {
         this.network = network;
         this.store = store;
         this.replica = replica;
         this.ids = ids;
         this.clock = clock;
-        this.outcomeCounts = outcomeCounts;
+        this.listeners = listeners;
         this.endedSenders = new HashSet<>(store.endedSenders(network));
     }
 
@@ -185,7 +185,7 @@ public final class TransferJournal {
     }
 
     private void committed() {
-        outcomeCounts.count(uncommitted);
+        listeners.committed(List.copyOf(uncommitted));
         uncommitted.clear();
         foreignSpending.clear();
     }

@@ -79,7 +79,7 @@ public final class TransferWriter implements AutoCloseable {
 
     private volatile int openCount;
     private final LongAdder acceptedCount = new LongAdder();
-    private final OutcomeCounts outcomeCounts = new OutcomeCounts();
+    private final CommitListeners listeners = new CommitListeners();
 
     /** Owned by the writer thread; absent before the first command and after a failure of the storage. */
     private @Nullable WriterState state;
@@ -140,9 +140,8 @@ public final class TransferWriter implements AutoCloseable {
         return acceptedCount.sum();
     }
 
-    /** How transfers ended that this process followed. */
-    public OutcomeCounts outcomeCounts() {
-        return outcomeCounts;
+    public CommitListeners listeners() {
+        return listeners;
     }
 
     /** Whether other processes may serve the same transfers. */
@@ -328,7 +327,7 @@ public final class TransferWriter implements AutoCloseable {
             replica = fresh;
             AccountLeases leases = AccountLeases.join(network, leaseStore, fresh, lease);
             current = WriterState.load(
-                    new TransferJournal(network, store, fresh, ids, clock, outcomeCounts),
+                    new TransferJournal(network, store, fresh, ids, clock, listeners),
                     leases,
                     store,
                     reconciliation,
