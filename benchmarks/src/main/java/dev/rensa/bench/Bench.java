@@ -10,12 +10,14 @@ import dev.rensa.bench.explorer.LiveBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
+import dev.rensa.bench.soak.SoakBench;
 import dev.rensa.bench.start.StartBench;
 import dev.rensa.bench.store.ChainFiles;
 import dev.rensa.bench.store.StoreBench;
 import dev.rensa.bench.submission.SingleRequestBench;
 import dev.rensa.bench.submission.SubmissionBench;
 import dev.rensa.bench.sync.SyncBench;
+import dev.rensa.bench.till.TillBench;
 import dev.rensa.bench.wallet.WalletBench;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +85,8 @@ public final class Bench {
             case 'i' -> WalletBench.run(report, run, options.walletTransfers());
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
             case 'k' -> new BooksBench(report, options.wallets()).run(run);
+            case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
+            case 'o' -> SoakBench.run(report, run, options.soak());
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);

@@ -1,5 +1,7 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.soak.SoakBench;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,7 +16,8 @@ import java.util.stream.Stream;
  *
  * @param parts letters of the parts, in order
  * @param networks (a) each network that is measured
- * @param seconds (a) how long transfers are fed; (g, h) how long the explorer is asked and listened to
+ * @param seconds (a) how long transfers are fed; (g, h) how long the explorer is asked and listened to; (l) how long
+ *     payments are measured
  * @param transfers (b, g) transfers of the chain
  * @param accounts (b, g) accounts of the chain
  * @param peers (b) most peers to catch up from
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
  * @param wallets (k) wallets, each with one payment
+ * @param soak (o) duration and traffic
  * @param markdown file for the table; empty for none
  */
 record BenchOptions(
@@ -47,9 +51,13 @@ record BenchOptions(
         int walletTransfers,
         int holders,
         int wallets,
+        SoakBench.Plan soak,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghijk";
+    static final String ALL_PARTS = "abcdefghijkl";
+
+    /** The soak takes two hours, so it runs only when it is named. */
+    private static final String SOAK = "o";
 
     /** Each option that takes a value, with its default. */
     private static final Map<String, String> USUAL = Map.ofEntries(
@@ -63,6 +71,8 @@ record BenchOptions(
             Map.entry("--store-accounts", "10000,100000,1000000"),
             Map.entry("--holders", "1000000"),
             Map.entry("--wallets", "1000000"),
+            Map.entry("--spacing", ""),
+            Map.entry("--rate", "50"),
             Map.entry("--markdown", ""));
 
     /** Small enough to see in some minutes that everything works. */
@@ -116,7 +126,16 @@ record BenchOptions(
                 quick ? 500 : 30_000,
                 number("--holders", value.apply("--holders")),
                 number("--wallets", value.apply("--wallets")),
+                soak(values, quick),
                 value.apply("--markdown"));
+    }
+
+    private static SoakBench.Plan soak(Map<String, String> given, boolean quick) {
+        return new SoakBench.Plan(
+                Duration.ofSeconds(number("--seconds", given.getOrDefault("--seconds", "7200"))),
+                Optional.ofNullable(given.get("--spacing")).map(millis -> number("--spacing", millis)),
+                number("--rate", given.getOrDefault("--rate", USUAL.getOrDefault("--rate", ""))),
+                quick ? 4_000 : 100_000);
     }
 
     private static boolean startsWithNumber(Deque<String> arguments) {
@@ -137,9 +156,8 @@ record BenchOptions(
         if (letters.equals("all")) {
             return ALL_PARTS;
         }
-        if (letters.isEmpty() || !letters.chars().allMatch(letter -> ALL_PARTS.indexOf(letter) >= 0)) {
-            throw new IllegalArgumentException(
-                    "bench has no part '" + letters + "'. There are a to k, all and jmh; ./rensa help explains them.");
+        if (letters.isEmpty() || !letters.chars().allMatch(letter -> (ALL_PARTS + SOAK).indexOf(letter) >= 0)) {
+            throw new IllegalArgumentException("bench has no part '" + letters + "'. ./rensa help lists the parts.");
         }
         return letters;
     }

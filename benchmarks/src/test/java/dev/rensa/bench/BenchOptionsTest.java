@@ -3,7 +3,10 @@ package dev.rensa.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.bench.soak.SoakBench;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BenchOptionsTest {
@@ -12,7 +15,8 @@ class BenchOptionsTest {
     void shouldMeasureEverythingUnlessToldOtherwise() {
         BenchOptions options = BenchOptions.parse(List.of());
 
-        assertThat(options.parts()).isEqualTo("abcdefghijk");
+        assertThat(options.parts()).startsWith("abcdefghijkl").doesNotContain("o");
+        assertThat(options.soak().duration()).hasHours(2);
         assertThat(options.seconds()).isEqualTo(60);
         assertThat(options.markdown()).isEmpty();
     }
@@ -27,6 +31,14 @@ class BenchOptionsTest {
         assertThat(options.storeBlocks()).containsExactly(100, 200);
         assertThat(options.storeAccounts()).containsExactly(10_000);
         assertThat(options.markdown()).isEqualTo("table.md");
+    }
+
+    @Test
+    void shouldPlanAShortSoakWithManyBlocks() {
+        BenchOptions options = BenchOptions.parse(List.of("o", "--seconds", "300", "--spacing", "1", "--rate", "400"));
+
+        assertThat(options.parts()).isEqualTo("o");
+        assertThat(options.soak()).isEqualTo(new SoakBench.Plan(Duration.ofMinutes(5), Optional.of(1), 400, 100_000));
     }
 
     @Test
