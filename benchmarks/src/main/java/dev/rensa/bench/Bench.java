@@ -3,10 +3,13 @@ package dev.rensa.bench;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
+import dev.rensa.bench.comparison.ConsensusComparison;
 import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;
 import dev.rensa.bench.explorer.ExplorerBench;
 import dev.rensa.bench.explorer.LiveBench;
+import dev.rensa.bench.finality.FinalityBench;
+import dev.rensa.bench.finality.OperationsBench;
 import dev.rensa.bench.load.Wrk;
 import dev.rensa.bench.propagation.PropagationBench;
 import dev.rensa.bench.report.Report;
@@ -86,7 +89,9 @@ public final class Bench {
             case 'j' -> new AssetBench(report, options.holders()).run(work, run);
             case 'k' -> new BooksBench(report, options.wallets()).run(run);
             case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
+            case 'm' -> OperationsBench.run(report, run, options.round());
             case 'o' -> SoakBench.run(report, run, options.soak());
+            case 'q' -> finality(report, run, options);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }
         ChainFiles.delete(run);
@@ -101,6 +106,15 @@ public final class Bench {
         double nodePerSecond = bench.measureNode();
         if (options.otherPrograms()) {
             new Comparison(report, directory, bench).run(nodePerSecond);
+        }
+    }
+
+    private static void finality(Report report, Path directory, BenchOptions options) {
+        FinalityBench bench =
+                new FinalityBench(report, directory.resolve("rensa"), options.round(), options.spacingMillis());
+        FinalityBench.Result rensa = bench.measureRensa();
+        if (options.otherPrograms()) {
+            ConsensusComparison.run(report, directory.resolve("cometbft"), bench, rensa);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -27,11 +28,13 @@ import java.util.stream.Stream;
  * @param storeAccounts (d) numbers of accounts
  * @param submissions (f) transfers in each form of a batch
  * @param singleRequests (f) single requests of a round
- * @param otherPrograms (f) whether Anvil and bitcoind are measured too
+ * @param otherPrograms (f, q) whether Anvil, bitcoind and CometBFT are measured too
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
  * @param wallets (k) wallets, each with one payment
  * @param soak (o) duration and traffic
+ * @param round (m, q) coin transfers of a round
+ * @param spacingMillis (q) least time between blocks; empty for the default of a new network
  * @param markdown file for the table; empty for none
  */
 record BenchOptions(
@@ -52,9 +55,11 @@ record BenchOptions(
         int holders,
         int wallets,
         SoakBench.Plan soak,
+        int round,
+        OptionalInt spacingMillis,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghijkl";
+    static final String ALL_PARTS = "abcdefghijklmq";
 
     /** The soak takes two hours, so it runs only when it is named. */
     private static final String SOAK = "o";
@@ -73,6 +78,7 @@ record BenchOptions(
             Map.entry("--wallets", "1000000"),
             Map.entry("--spacing", ""),
             Map.entry("--rate", "50"),
+            Map.entry("--round", "20000"),
             Map.entry("--markdown", ""));
 
     /** Small enough to see in some minutes that everything works. */
@@ -80,6 +86,7 @@ record BenchOptions(
             Map.entry("--seconds", "10"),
             Map.entry("--transfers", "100000"),
             Map.entry("--accounts", "10000"),
+            Map.entry("--round", "2000"),
             Map.entry("--peers", "2"),
             Map.entry("--nodes", "3,10"),
             Map.entry("--store-blocks", "10000"),
@@ -104,13 +111,13 @@ record BenchOptions(
                 values.put(argument, takeValue(argument, rest));
             }
         }
-        if (otherPrograms && !parts.orElse("f").contains("f")) {
+        if (otherPrograms && !parts.orElse("f").matches(".*[fq].*")) {
             throw new IllegalArgumentException(
-                    "--peers without a number compares part f with other programs. Add part f, or a number for part b.");
+                    "--peers without a number compares with other programs. Add part f or q, or a number for part b.");
         }
         UnaryOperator<String> value = option -> values.getOrDefault(option, USUAL.getOrDefault(option, ""));
         return new BenchOptions(
-                parts.orElse(otherPrograms ? "f" : ALL_PARTS),
+                parts.orElse(otherPrograms ? "fq" : ALL_PARTS),
                 networks("--networks", value.apply("--networks")),
                 number("--seconds", value.apply("--seconds")),
                 number("--transfers", value.apply("--transfers")),
@@ -127,6 +134,8 @@ record BenchOptions(
                 number("--holders", value.apply("--holders")),
                 number("--wallets", value.apply("--wallets")),
                 soak(values, quick),
+                number("--round", value.apply("--round")),
+                optionalNumber("--spacing", value.apply("--spacing")),
                 value.apply("--markdown"));
     }
 
@@ -172,6 +181,10 @@ record BenchOptions(
 
     private static List<Integer> numbers(String option, String value) {
         return Stream.of(value.split(",", -1)).map(one -> number(option, one)).toList();
+    }
+
+    private static OptionalInt optionalNumber(String option, String value) {
+        return value.isEmpty() ? OptionalInt.empty() : OptionalInt.of(number(option, value));
     }
 
     private static int number(String option, String value) {

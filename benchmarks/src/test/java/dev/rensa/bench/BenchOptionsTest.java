@@ -45,7 +45,7 @@ class BenchOptionsTest {
     void shouldCompareWithOtherProgramsWhenPeersHasNoNumber() {
         assertThat(BenchOptions.parse(List.of("--peers")))
                 .returns(true, BenchOptions::otherPrograms)
-                .returns("f", BenchOptions::parts);
+                .returns("fq", BenchOptions::parts);
         assertThat(BenchOptions.parse(List.of("--peers", "af", "--quick")))
                 .returns(true, BenchOptions::otherPrograms)
                 .returns("af", BenchOptions::parts);

@@ -11,12 +11,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A process that answers JSON-RPC 2.0 on a free port of loopback. */
 final class RpcProcess implements AutoCloseable {
@@ -25,6 +31,7 @@ final class RpcProcess implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     private static final int OK = 200;
+    private static final int ERROR_CHARS = 300;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -73,23 +80,82 @@ final class RpcProcess implements AutoCloseable {
 
     /** Returns the result of a call, or throws its error as an {@link IllegalStateException}. */
     JsonNode call(String method, Object... parameters) {
+        JsonNode answer = parse(post(method, json(method, List.of(parameters))));
+        if (answer.hasNonNull("error")) {
+            throw new IllegalStateException(method + " failed: " + answer);
+        }
+        return answer.path("result");
+    }
+
+    /** Sends a batch with one call for each parameter, and throws an {@link IllegalStateException} if any fails. */
+    void callEach(String method, List<String> parameters) {
+        // Building and parsing trees of JSON would take CPU time from the measured program.
+        String call = json(method, List.of("?"));
+        String before = call.substring(0, call.indexOf('?'));
+        String after = call.substring(call.indexOf('?') + 1);
+        String answer = post(method, "[" + before + String.join(after + "," + before, parameters) + after + "]");
+        int error = answer.indexOf("\"error\"");
+        if (error >= 0) {
+            throw new IllegalStateException(
+                    method + " failed: " + answer.substring(error, Math.min(answer.length(), error + ERROR_CHARS)));
+        }
+    }
+
+    /** Calls a method over a WebSocket and waits for its answer. Later results go to the listener. */
+    void subscribe(String path, String method, String parameter, Consumer<JsonNode> listener) {
+        CompletableFuture<JsonNode> answer = new CompletableFuture<>();
+        StringBuilder message = new StringBuilder();
+        WebSocket.Listener reader = new WebSocket.Listener() {
+            @Override
+            public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+                message.append(part);
+                if (last) {
+                    JsonNode whole = parse(message.toString());
+                    message.setLength(0);
+                    if (!answer.complete(whole)) {
+                        listener.accept(whole.path("result"));
+                    }
+                }
+                socket.request(1);
+                return null;
+            }
+        };
+        JsonNode first = HTTP.newWebSocketBuilder()
+                .buildAsync(URI.create("ws://" + url.getAuthority() + path), reader)
+                .thenCompose(socket -> socket.sendText(json(method, List.of(parameter)), true))
+                .thenCompose(_ -> answer)
+                .orTimeout(BOUND.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        if (first.hasNonNull("error")) {
+            throw new IllegalStateException(method + " failed: " + first);
+        }
+    }
+
+    private String post(String method, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .timeout(BOUND)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json(method, List.of(parameters))));
+                .POST(HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::header);
         try {
             HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            JsonNode answer = JSON.readTree(response.body());
-            if (response.statusCode() != OK || answer.hasNonNull("error")) {
-                throw new IllegalStateException(method + " failed: " + response.statusCode() + " " + answer);
+            if (response.statusCode() != OK) {
+                throw new IllegalStateException(method + " failed: " + response.statusCode() + " " + response.body());
             }
-            return answer.path("result");
+            return response.body();
         } catch (IOException e) {
             throw new UncheckedIOException(method + " failed; see " + log, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(method + " was interrupted", e);
+        }
+    }
+
+    private static JsonNode parse(String json) {
+        try {
+            return JSON.readTree(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

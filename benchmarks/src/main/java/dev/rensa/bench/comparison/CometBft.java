@@ -1,0 +1,175 @@
+package dev.rensa.bench.comparison;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rensa.bench.finality.FinalChain;
+import dev.rensa.network.cluster.Await;
+import dev.rensa.network.cluster.LocalPorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Four validators of CometBFT 0.38 on loopback. {@code cometbft.properties} has their settings and the reasons. */
+final class CometBft implements FinalChain {
+
+    static final String COMMAND = "cometbft";
+
+    private static final Duration MEETING_BOUND = Duration.ofMinutes(1);
+
+    /**
+     * Rensa's spacing counts from the last proposal, CometBFT's pause from the last commit. Its pause is shorter by
+     * the time of a round of votes, so that it makes blocks as often.
+     */
+    private static final long ROUND_MILLIS = 35;
+
+    private final List<RpcProcess> validators = new ArrayList<>();
+
+    private CometBft() {}
+
+    /** Returns once all validators are connected and have a block. */
+    static CometBft start(Path directory, long spacingMillis) {
+        run("testnet", "--v", Integer.toString(VALIDATORS), "--o", directory.toString());
+        List<Integer> ports = LocalPorts.free(VALIDATORS);
+        CometBft chain = new CometBft();
+        try {
+            for (int i = 0; i < VALIDATORS; i++) {
+                chain.validators.add(start(directory, i, ports, spacingMillis));
+            }
+            chain.validators.forEach(CometBft::awaitConsensus);
+            return chain;
+        } catch (RuntimeException | AssertionError e) {
+            chain.close();
+            throw e;
+        }
+    }
+
+    private static RpcProcess start(Path directory, int number, List<Integer> ports, long spacingMillis) {
+        // Each dials only the earlier ones. Two that dial each other at once may drop both connections.
+        String peers = IntStream.range(0, number)
+                .mapToObj(i ->
+                        run("show-node-id", "--home", home(directory, i).toString()) + "@127.0.0.1:" + ports.get(i))
+                .collect(Collectors.joining(","));
+        Path home = home(directory, number);
+        // Go collects garbage less often with as much memory as a node of Rensa has.
+        List<String> command = new ArrayList<>(List.of("env", "GOGC=800", "GOMEMLIMIT=512MiB"));
+        settings(spacingMillis)
+                .forEach((name, value) ->
+                        command.add("CMT_" + name.replace('.', '_').toUpperCase(Locale.ROOT) + "=" + value));
+        command.addAll(List.of(
+                COMMAND,
+                "start",
+                "--home=" + home,
+                "--p2p.laddr=tcp://127.0.0.1:" + ports.get(number),
+                "--p2p.persistent_peers=" + peers));
+        return new RpcProcess(home, Map.of(), port -> {
+            command.add("--rpc.laddr=tcp://127.0.0.1:" + port);
+            return command;
+        });
+    }
+
+    private static Path home(Path directory, int number) {
+        return directory.resolve("node" + number);
+    }
+
+    private static Map<String, String> settings(long spacingMillis) {
+        Properties file = new Properties();
+        try (var text = CometBft.class.getResourceAsStream("cometbft.properties")) {
+            file.load(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String pause = Long.toString(Math.max(0, spacingMillis - ROUND_MILLIS));
+        Map<String, String> settings = new HashMap<>();
+        file.stringPropertyNames()
+                .forEach(name -> settings.put(name, file.getProperty(name).replace("PAUSE", pause)));
+        return settings;
+    }
+
+    private static void awaitConsensus(RpcProcess validator) {
+        validator.awaitReady("status");
+        Await.until(
+                "CometBFT has all peers and a block",
+                MEETING_BOUND,
+                () -> validator.call("status").toString(),
+                () -> validator.call("net_info").path("n_peers").asInt() == VALIDATORS - 1
+                        && validator
+                                        .call("status")
+                                        .at("/sync_info/latest_block_height")
+                                        .asLong()
+                                > 0);
+    }
+
+    /** The version that the program reports. */
+    static String version() {
+        return run("version");
+    }
+
+    private static String run(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(COMMAND));
+        command.addAll(List.of(arguments));
+        try {
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (process.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException(command + " failed: " + output);
+            }
+            return output;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void listen(int validator, FinalBlocks listener) {
+        // This event follows the commit. Unlike NewBlock, it does not carry the transactions.
+        validators.get(validator).subscribe("/websocket", "subscribe", "tm.event='NewBlockEvents'", result -> {
+            JsonNode block = result.at("/data/value");
+            listener.committed(
+                    block.path("height").asLong(), block.path("num_txs").asInt());
+        });
+    }
+
+    @Override
+    public void submit(int validator, List<byte[]> transactions) {
+        // With an application in the process, even this cheapest call answers only after CheckTx.
+        validators
+                .get(validator)
+                .callEach(
+                        "broadcast_tx_async",
+                        transactions.stream()
+                                .map(Base64.getEncoder()::encodeToString)
+                                .toList());
+    }
+
+    @Override
+    public List<byte[]> block(long height) {
+        return validators
+                .getFirst()
+                .call("block", Long.toString(height))
+                .at("/block/data/txs")
+                .valueStream()
+                .map(transaction -> Base64.getDecoder().decode(transaction.asText()))
+                .toList();
+    }
+
+    @Override
+    public Duration cpuTime() {
+        return validators.stream().map(RpcProcess::cpuTime).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    @Override
+    public void close() {
+        validators.forEach(RpcProcess::close);
+    }
+}
