@@ -2,6 +2,7 @@ package dev.rensa.wallet.app;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.api.request.Deadlines;
 import dev.rensa.wallet.api.request.PaymentReader;
 import dev.rensa.wallet.key.Wallets;
 import dev.rensa.wallet.node.AccountViews;
@@ -24,11 +25,9 @@ import java.time.Duration;
 class PolicyWiring {
 
     private final WalletConfig.Faucet config;
-    private final int validBlocks;
 
     PolicyWiring(WalletConfig config) {
         this.config = config.faucet();
-        this.validBlocks = config.validBlocks();
     }
 
     @Produces
@@ -40,8 +39,14 @@ class PolicyWiring {
 
     @Produces
     @Singleton
-    PaymentReader paymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json) {
-        return new PaymentReader(nodes, accounts, fees, json, validBlocks);
+    Deadlines deadlines(WalletConfig settings, Clock clock) {
+        return new Deadlines(settings.validFor(), settings.validBlocks().orElse(null), clock);
+    }
+
+    @Produces
+    @Singleton
+    PaymentReader paymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json, Deadlines deadlines) {
+        return new PaymentReader(nodes, accounts, fees, json, deadlines);
     }
 
     @Produces

@@ -58,10 +58,14 @@ public interface WalletConfig {
     @Min(1)
     int confirmations();
 
-    /** Default validity of a transfer, in blocks from now; about 80 minutes. */
-    @WithDefault("1000")
-    @Min(1)
-    int validBlocks();
+    /** Default validity of a transfer of coins, in blocks from now. Without it: 1,000 where blocks are mined. */
+    Optional<@Min(1) Integer> validBlocks();
+
+    /** Default validity of a request on a quorum network. For coins, {@link #validBlocks} takes precedence. */
+    @WithDefault("1h")
+    @DurationMin(seconds = 1)
+    @DurationMax(days = 365)
+    Duration validFor();
 
     /** Prefix of addresses until a node has reported the network's. */
     @WithDefault("rns")

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TransferRows {
 
     /** The columns that {@link #readOrder} reads, beside {@code sender}. */
-    static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo, operations";
+    static final String ORDER_COLUMNS = "recipient, amount, fee, valid_until, memo, operations, expires_at";
 
     /** The columns that any step may change. */
     static final String PROGRESS_COLUMNS = "state, version, updated_at, height, block, reason_code, reason";
@@ -70,6 +70,7 @@ final class TransferRows {
                 order.validUntil(),
                 order.memo(),
                 text(assets == null ? null : AssetColumns.encode(assets)),
+                Sql.typed(order.expiresAtMillis() == 0 ? null : order.expiresAtMillis(), JDBCType.BIGINT),
                 text(request.idempotencyKey()),
                 request.hash(),
                 request.createdAtMillis(),
@@ -201,6 +202,8 @@ final class TransferRows {
                 Amount.ofMon(row.getLong("amount")),
                 Amount.ofMon(row.getLong("fee")),
                 row.getLong("valid_until"),
-                row.getString("memo"));
+                row.getString("memo"),
+                null,
+                row.getLong("expires_at"));
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param validUntil last height at which it may be mined; 0 for always
  * @param memo at most 256 bytes of UTF-8
  * @param assets null for a payment of coins
+ * @param expiresAtMillis when the wallet gives up a payment of coins, by its own clock; 0 if only the height counts
  */
 public record Order(
         PublicKey recipient,
@@ -26,16 +27,17 @@ public record Order(
         Amount fee,
         long validUntil,
         String memo,
-        @Nullable AssetOrder assets) {
+        @Nullable AssetOrder assets,
+        long expiresAtMillis) {
 
     /** A payment of coins. */
     public Order(PublicKey recipient, Amount amount, Amount fee, long validUntil, String memo) {
-        this(recipient, amount, fee, validUntil, memo, null);
+        this(recipient, amount, fee, validUntil, memo, null, 0);
     }
 
     /** Operations on assets. They move no coins, and the sender stands as the recipient. */
     public static Order ofAssets(PublicKey sender, AssetOrder assets, Amount fee, String memo) {
-        return new Order(sender, Amount.ZERO, fee, 0, memo, assets);
+        return new Order(sender, Amount.ZERO, fee, 0, memo, assets, 0);
     }
 
     /** An order without fee, expiry or memo. */
@@ -53,15 +55,19 @@ public record Order(
     }
 
     public Order withFee(Amount newFee) {
-        return new Order(recipient, amount, newFee, validUntil, memo, assets);
+        return new Order(recipient, amount, newFee, validUntil, memo, assets, expiresAtMillis);
     }
 
     public Order withValidUntil(long height) {
-        return new Order(recipient, amount, fee, height, memo, assets);
+        return new Order(recipient, amount, fee, height, memo, assets, expiresAtMillis);
     }
 
     public Order withMemo(String newMemo) {
-        return new Order(recipient, amount, fee, validUntil, newMemo, assets);
+        return new Order(recipient, amount, fee, validUntil, newMemo, assets, expiresAtMillis);
+    }
+
+    public Order expiringAt(long millis) {
+        return new Order(recipient, amount, fee, validUntil, memo, assets, millis);
     }
 
     /** The same assets, paid with other operations. */
@@ -100,6 +106,10 @@ public record Order(
     /** A payment that only uses up a nonce, to fill a gap or to cancel a transfer. */
     public static Order selfPayment(PublicKey account, Amount fee, long validUntil) {
         return of(account, Amount.ofMon(1)).withFee(fee).withValidUntil(validUntil);
+    }
+
+    boolean isSelfPaymentOf(PublicKey account) {
+        return recipient.equals(account) && amount.mon() == 1 && memo.isEmpty();
     }
 
     /** The number of lines that it is in a payout. */

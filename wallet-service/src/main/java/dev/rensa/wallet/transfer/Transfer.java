@@ -367,6 +367,12 @@ public record Transfer(
         return signing.transaction() != null && !isPaidBy(signing.transaction());
     }
 
+    /** Whether its time is over. An order that equals its own cancellation has only its height. */
+    public boolean isOverdue(long now) {
+        Order order = order();
+        return order.expiresAtMillis() != 0 && now > order.expiresAtMillis() && !order.isSelfPaymentOf(sender());
+    }
+
     public boolean isGapFiller() {
         return request.kind().equals(GAP_FILLER);
     }

@@ -20,7 +20,7 @@ public enum TransferState {
     FAILED,
     /** Another transaction of the account used its nonce; nothing was paid by this one. */
     REPLACED,
-    /** The chain passed its last valid height; nothing was paid. */
+    /** Its deadline passed, and it can never be mined; nothing was paid. */
     EXPIRED;
 
     /** Whether the wallet still has to do something for it. */

@@ -44,6 +44,11 @@
 /// replacement. The chain accepts only one of them. All are kept, also for completed transfers, because a block
 /// may contain any of them.
 ///
+/// **On a quorum network, the default deadline of coins is a time** (`OverdueTransfers`). The signed height is one that
+/// the chain cannot reach earlier, and the wallet cancels the transfer afterwards. The clock only starts that
+/// cancellation. The chain ends the transfer, so a wrong clock never makes `expired` untrue. Signing short heights
+/// again and again would not work, because an idle chain does not pass even those.
+///
 /// **Assets use the same states.** Their order has operations instead of an amount. The ledger can refuse a transaction
 /// that was valid, and accept it again later. `AssetReview` therefore replaces it at its nonce, and the transfer fails
 /// only when that nonce is used. The lines of a payout share transfers, so a transaction is stored once.

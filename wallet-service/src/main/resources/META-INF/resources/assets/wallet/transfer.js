@@ -127,7 +127,9 @@ function facts(transfer) {
   if (transfer.nonce !== undefined) {
     all.push([say("nonce"), text(transfer.nonce)]);
   }
-  if (transfer.kind !== "assets") {
+  if (transfer.expiresAtMillis) {
+    all.push([say("deadline"), text(timeText(transfer.expiresAtMillis))]);
+  } else if (transfer.kind !== "assets") {
     all.push([say("validUntil"), text(Number(transfer.validUntil) === 0 ? say("always") : transfer.validUntil)]);
   } else if (transfer.validUntilMillis) {
     all.push([say("deadline"), text(timeText(transfer.validUntilMillis))]);

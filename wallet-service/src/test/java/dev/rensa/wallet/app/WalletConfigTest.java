@@ -14,7 +14,8 @@ class WalletConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         confirmations              | 0      | is 0 and must be at least 1
-        lease                      | 1s     | must be at least 2 s
+        valid-blocks               | 0      | must be at least 1
+            lease                      | 1s     | must be at least 2 s
         access.requests-per-second | 0.5    | is 0.5 and must be at least 1
         webhooks.timeout           | 61s    | 1 minute
         webhooks.retries           | 5s,-1s | must not be negative

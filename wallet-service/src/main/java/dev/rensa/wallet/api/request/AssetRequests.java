@@ -44,7 +44,6 @@ import dev.rensa.wallet.transfer.TransferRequest;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -60,15 +59,13 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class AssetRequests {
 
-    /** How long a request waits at most, unless it names a deadline. */
-    private static final Duration VALID_FOR = Duration.ofHours(1);
-
     private final Nodes nodes;
     private final AccountViews accounts;
     private final Assets assets;
     private final AssetLookup lookup;
     private final ValidityStore validities;
     private final Fees fees;
+    private final Deadlines deadlines;
 
     AssetRequests(
             Nodes nodes,
@@ -76,13 +73,15 @@ public final class AssetRequests {
             Assets assets,
             AssetLookup lookup,
             ValidityStore validities,
-            Fees fees) {
+            Fees fees,
+            Deadlines deadlines) {
         this.nodes = nodes;
         this.accounts = accounts;
         this.assets = assets;
         this.lookup = lookup;
         this.validities = validities;
         this.fees = fees;
+        this.deadlines = deadlines;
     }
 
     /**
@@ -247,8 +246,8 @@ public final class AssetRequests {
         }
     }
 
-    private static long deadline(AssetSnapshot snapshot) {
-        return snapshot.timeMillis() + VALID_FOR.toMillis();
+    private long deadline(AssetSnapshot snapshot) {
+        return snapshot.timeMillis() + deadlines.validFor().toMillis();
     }
 
     /** Gives issues without a last day that of their asset's default validity. */

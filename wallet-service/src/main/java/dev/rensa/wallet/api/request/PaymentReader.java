@@ -31,19 +31,14 @@ public final class PaymentReader {
     private final AccountViews accounts;
     private final Fees fees;
     private final ObjectMapper json;
-    private final int validBlocks;
+    private final Deadlines deadlines;
 
-    /**
-     * Creates a reader.
-     *
-     * @param validBlocks default validity of a transfer, in blocks from now
-     */
-    public PaymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json, int validBlocks) {
+    public PaymentReader(Nodes nodes, AccountViews accounts, Fees fees, ObjectMapper json, Deadlines deadlines) {
         this.nodes = nodes;
         this.accounts = accounts;
         this.fees = fees;
         this.json = json;
-        this.validBlocks = validBlocks;
+        this.deadlines = deadlines;
     }
 
     public PreparedTransfer transfer(
@@ -106,7 +101,9 @@ public final class PaymentReader {
     }
 
     private Order order(RequestBodies.NewTransfer body, Network network, AccountView sender) {
-        return RequestReader.order(body, network, this::fee, () -> sender.height() + validBlocks);
+        Order order =
+                RequestReader.order(body, network, this::fee, () -> deadlines.lastHeight(network, sender.height()));
+        return RequestReader.isGiven(body.validUntil()) ? order : order.expiringAt(deadlines.expiresAtMillis(network));
     }
 
     /** An explicit urgency requires an estimate. Other requests pay the minimum fee if no node provides one. */

@@ -90,7 +90,7 @@ public final class RequestBodies {
      * @param fee in mon; by urgency when left out
      * @param urgency {@code next}, {@code soon} or {@code relaxed}, instead of a fee; {@code soon} when both are left out
      * @param memo at most 256 bytes of UTF-8
-     * @param validUntil last height at which it may be mined, 0 for always; some blocks from now when left out
+     * @param validUntil last height at which it may be mined, 0 for always; the wallet's default when left out
      * @param account index of the sending account; 0 when left out
      * @param quantity decimal text, only in a line of an asset. The released schema demands {@code amount} or {@code coins}, so it does not show this field
      */

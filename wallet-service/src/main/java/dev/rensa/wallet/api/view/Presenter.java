@@ -323,6 +323,9 @@ public final class Presenter {
                 transfer.status().updatedAtMillis(),
                 history,
                 shown == null ? null : transfer.order().requireAssets().validUntilMillis(),
+                transfer.order().expiresAtMillis() == 0
+                        ? null
+                        : transfer.order().expiresAtMillis(),
                 shown == null ? null : shown.operations(),
                 shown == null ? null : shown.leftOut());
     }

@@ -92,6 +92,7 @@ public final class Views {
      * @param reasonCode why it ended or waits
      * @param history the audit log, when one transfer was asked for
      * @param validUntilMillis of assets: the latest ledger time at which it may be mined; 0 for always
+     * @param expiresAtMillis of coins with the default deadline of a quorum network: when the wallet cancels it
      * @param operations of assets. Such a transfer has the amount 0, and its sender as the recipient
      * @param leftOut the lines of a payout that its transaction does not pay
      */
@@ -125,6 +126,7 @@ public final class Views {
             long updatedAtMillis,
             @Nullable List<EventView> history,
             @Nullable Long validUntilMillis,
+            @Nullable Long expiresAtMillis,
             @Nullable List<AssetViews.WalletOperationView> operations,
             @Nullable List<AssetViews.WalletOperationView> leftOut) {}
 

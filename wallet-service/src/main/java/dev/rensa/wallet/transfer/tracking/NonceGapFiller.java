@@ -35,12 +35,6 @@ import org.jboss.logging.Logger;
  */
 final class NonceGapFiller {
 
-    /** Maximum fee of such a transaction, in mon: 0.01 coins. */
-    static final long MAX_FEE = 1_000_000;
-
-    /** Where the network's minimum is high, this many times the minimum is permitted instead. */
-    private static final long MAX_MINIMUMS = 10;
-
     /** Blocks that a transaction may wait before more is offered. */
     private static final int MAX_WAIT_BLOCKS = 3;
 
@@ -212,7 +206,7 @@ final class NonceGapFiller {
 
     /** As much as the account has left beside its other transfers, up to the limit. */
     private static long maxFee(FeesView fees, AccountView view, long reservedMon) {
-        long limit = Math.max(MAX_FEE, Math.min(fees.minimumFee(), Long.MAX_VALUE / MAX_MINIMUMS) * MAX_MINIMUMS);
+        long limit = TransferReplacements.maxOwnFee(fees.minimumFee());
         return Math.min(limit, view.balance() - Math.min(view.balance(), reservedMon) - 1);
     }
 }

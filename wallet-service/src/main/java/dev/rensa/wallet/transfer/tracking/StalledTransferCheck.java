@@ -55,10 +55,17 @@ final class StalledTransferCheck {
     private final NonceGapFiller gapFiller = new NonceGapFiller();
 
     private final AssetReview review;
+    private final OverdueTransfers overdue;
 
     StalledTransferCheck(
-            TransferWriter writer, Assets assets, Outbox outbox, int confirmations, ProgressMonitor monitor) {
+            TransferWriter writer,
+            Assets assets,
+            OverdueTransfers overdue,
+            Outbox outbox,
+            int confirmations,
+            ProgressMonitor monitor) {
         this.review = new AssetReview(writer, assets, monitor);
+        this.overdue = overdue;
         this.writer = writer;
         this.outbox = outbox;
         this.confirmations = confirmations;
@@ -168,6 +175,9 @@ final class StalledTransferCheck {
                             transfer.order()
                                     .requireAssets()
                                     .describe(transfer.signing().obstacles().getFirst()));
+        } else if (transfer.isBeingCancelled()
+                && transfer.isOverdue(state.journal().now())) {
+            OverdueTransfers.end(state, transfer);
         } else if (transfer.isBeingCancelled()) {
             state.journal()
                     .end(
@@ -209,6 +219,7 @@ final class StalledTransferCheck {
             held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
             state.journal().commit();
         }
+        overdue.cancel(state, queue, view);
         for (Transfer transfer : queue.underWay()) {
             Long nonce = transfer.nonce();
             if (nonce != null

@@ -210,7 +210,13 @@ public final class Tracker {
             writer.run(network.hash(), state -> state.loader().markAllUnchecked());
             session = new Session(
                     follower,
-                    new StalledTransferCheck(writer, assets, outbox, confirmations, monitor),
+                    new StalledTransferCheck(
+                            writer,
+                            assets,
+                            new OverdueTransfers(store, network.minimumFee()),
+                            outbox,
+                            confirmations,
+                            monitor),
                     new HistorySearch(network, store, received, assets, writer, confirmations, monitor));
         }
         return session;

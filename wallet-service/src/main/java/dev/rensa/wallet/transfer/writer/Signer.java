@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Turns a transfer that has its nonce into the transaction that pays it. */
 public final class Signer {
@@ -71,11 +72,11 @@ public final class Signer {
     }
 
     /** Signs on all cores. The result omits transfers whose key is unavailable; {@link #sign} reports the reason. */
-    Map<TransferId, Transaction> signAll(List<Transfer> transfers) {
+    Map<TransferId, Transaction> signAll(List<Transfer> transfers, Function<Transfer, Order> orderOf) {
         Map<TransferId, Transaction> signed = new ConcurrentHashMap<>();
         transfers.parallelStream().forEach(transfer -> {
             try {
-                signed.put(transfer.id(), sign(transfer, transfer.order()));
+                signed.put(transfer.id(), sign(transfer, orderOf.apply(transfer)));
             } catch (RuntimeException e) {
                 // The caller signs this transfer again, and handles the failure.
             }

@@ -155,6 +155,11 @@ public final class TransferJournal {
         close(transfer, TransferState.FAILED, Transition.WALLET, why.reason().code(), why.detail());
     }
 
+    /** Ends a transfer whose nonce the wallet has used up, because its time was over. */
+    public void endOverdue(Transfer transfer, String detail) {
+        close(transfer, TransferState.EXPIRED, Transition.WALLET, "expired", detail);
+    }
+
     private Transfer close(Transfer transfer, TransferState end, String actor, String code, String detail) {
         if (transfer.transaction() != null) {
             endedSenders.add(transfer.sender());

@@ -21,6 +21,15 @@ public final class TransferReplacements {
     /** Reason of a transfer that a client cancelled. */
     public static final String CANCELLED = "cancelled";
 
+    /** The most that the wallet offers by itself to use up a nonce, in mon: 0.01 coins. */
+    public static final long MAX_OWN_FEE = 1_000_000;
+
+    /** Where the network's minimum is high, this many times the minimum is permitted instead. */
+    private static final long MAX_MINIMUMS = 10;
+
+    /** The cause of the step that cancels a transfer whose time is over. */
+    public static final String OVERDUE = "its time is over, so a payment of 1 mon to its own account is to end it";
+
     private final TransferWriter writer;
     private final Outbox outbox;
 
@@ -126,6 +135,11 @@ public final class TransferReplacements {
                     "the fee must be at least " + least + " mon: a replacement must pay a tenth more than the current "
                             + current.competingFee() + " mon");
         }
+    }
+
+    /** The most that the wallet offers by itself on a network with this minimum fee, in mon. */
+    public static long maxOwnFee(long minimumFee) {
+        return Math.max(MAX_OWN_FEE, Math.min(minimumFee, Long.MAX_VALUE / MAX_MINIMUMS) * MAX_MINIMUMS);
     }
 
     /** Minimum fee in mon to replace a transfer's transactions. Adding 1 mon to it never overflows. */

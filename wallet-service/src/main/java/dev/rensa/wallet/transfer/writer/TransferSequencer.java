@@ -1,5 +1,6 @@
 package dev.rensa.wallet.transfer.writer;
 
+import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
@@ -57,13 +58,15 @@ public final class TransferSequencer {
     /** Signs transfers that have their nonce; the bytes are durable when this returns. */
     public List<Transfer> sign(List<Transfer> reserved) {
         List<Transfer> signed = new ArrayList<>(reserved.size());
-        Map<TransferId, Transaction> ready = signer.signAll(reserved);
+        long now = journal.now();
+        Map<TransferId, Transaction> ready = signer.signAll(reserved, each -> orderAt(each, now));
         for (Transfer transfer : reserved) {
             try {
                 Transaction transaction = Objects.requireNonNullElseGet(
-                        ready.get(transfer.id()), () -> signer.sign(transfer, transfer.order()));
-                signed.add(journal.step(
-                        transfer, transfer.signed(transaction, journal.now()), "signed as " + transaction.id()));
+                        ready.get(transfer.id()), () -> signer.sign(transfer, orderAt(transfer, now)));
+                String cause = (transfer.isOverdue(now) ? TransferReplacements.OVERDUE + ", " : "") + "signed as ";
+                signed.add(
+                        journal.step(transfer, transfer.signed(transaction, journal.now()), cause + transaction.id()));
             } catch (VaultLockedException e) {
                 // It keeps its nonce and is signed after the vault is unlocked.
                 LOG.debugf("transfer %s waits until the vault is unlocked", transfer.id());
@@ -73,6 +76,18 @@ public final class TransferSequencer {
         }
         journal.commit();
         return signed;
+    }
+
+    /**
+     * A transfer whose time is over is never signed as a payment. It still uses up its nonce, because the database may
+     * have forgotten an earlier signature.
+     */
+    private static Order orderAt(Transfer transfer, long now) {
+        Order order = transfer.order();
+        return transfer.isOverdue(now)
+                ? order.cancelling(
+                        transfer.sender(), Amount.ofMon(Math.min(order.fee().mon(), TransferReplacements.MAX_OWN_FEE)))
+                : order;
     }
 
     /** Signs another transaction for the nonce of a signed transfer, without committing. */

@@ -13,6 +13,7 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferEvent;
 import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterReplies;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,10 +60,10 @@ class NonceGapFillerTest {
 
     @Test
     void shouldRaiseTheFeeOfAFillerThatIsRefused() {
-        full.setFeeToEnter(NonceGapFiller.MAX_FEE + 1);
-        Transfer later = leaveGapBefore(Amount.ofMon(2 * NonceGapFiller.MAX_FEE));
+        full.setFeeToEnter(TransferReplacements.MAX_OWN_FEE + 1);
+        Transfer later = leaveGapBefore(Amount.ofMon(2 * TransferReplacements.MAX_OWN_FEE));
         bench.lookUntil(() -> hasFiller() && "mempool-full".equals(filler().reasonCode()));
-        assertThat(filler().transaction().fee().mon()).isEqualTo(NonceGapFiller.MAX_FEE);
+        assertThat(filler().transaction().fee().mon()).isEqualTo(TransferReplacements.MAX_OWN_FEE);
         for (int round = 0; round < 20; round++) {
             bench.round();
         }

@@ -1,0 +1,69 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import dev.rensa.protocol.api.AccountView;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.key.VaultException;
+import dev.rensa.wallet.key.VaultLockedException;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.TransferStore;
+import dev.rensa.wallet.transfer.Transition;
+import dev.rensa.wallet.transfer.writer.AccountQueue;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import dev.rensa.wallet.transfer.writer.WriterState;
+import java.time.Instant;
+import java.util.Objects;
+import org.jboss.logging.Logger;
+
+/**
+ * Ends transfers of coins whose time is over. Their transactions name only a height, which an idle chain may not reach
+ * for weeks. The wallet therefore cancels them, and they end when the cancellation is final. Runs on the writer thread.
+ */
+final class OverdueTransfers {
+
+    private static final Logger LOG = Logger.getLogger(OverdueTransfers.class);
+
+    private final TransferStore store;
+    private final long maxFee;
+
+    OverdueTransfers(TransferStore store, Amount minimumFee) {
+        this.store = store;
+        this.maxFee = TransferReplacements.maxOwnFee(minimumFee.mon());
+    }
+
+    /** Signs and commits the cancellations of an account. A stale view is harmless: a mined payment wins. */
+    void cancel(WriterState state, AccountQueue queue, AccountView view) {
+        long now = state.journal().now();
+        try {
+            for (Transfer transfer : queue.underWay()) {
+                if (transfer.isOverdue(now)
+                        && !transfer.isBeingCancelled()
+                        && Objects.requireNonNull(transfer.nonce()) >= view.nextNonce()
+                        && !wasMined(transfer)) {
+                    Amount fee = Amount.ofMon(Math.min(TransferReplacements.leastFee(transfer), maxFee));
+                    Order cancellation = transfer.order().cancelling(transfer.sender(), fee);
+                    state.sequencer()
+                            .signReplacement(transfer, cancellation, Transition.WALLET, TransferReplacements.OVERDUE);
+                }
+            }
+        } catch (VaultLockedException | VaultException e) {
+            LOG.debugf("transfers whose time is over wait for their key: %s", e.getMessage());
+        }
+        state.journal().commit();
+    }
+
+    /** A payment that a restored chain has lost was reported as paid, so it must be paid again at any age. */
+    private boolean wasMined(Transfer transfer) {
+        return store.history(transfer.id()).stream().anyMatch(step -> step.state() == TransferState.MINED);
+    }
+
+    /** Ends a transfer whose nonce is used by another transaction. Does not commit. */
+    static void end(WriterState state, Transfer transfer) {
+        Instant deadline = Instant.ofEpochMilli(transfer.order().expiresAtMillis());
+        state.journal()
+                .endOverdue(
+                        transfer,
+                        "it was not paid by " + deadline + ", and its nonce " + transfer.nonce() + " is used up");
+    }
+}

@@ -1,0 +1,126 @@
+package dev.rensa.wallet.transfer.tracking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.TestClock;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Transfers whose time is over on a chain that is far below their last valid height. */
+class OverdueTransfersTest {
+
+    private static final PublicKey SHOP = PublicKey.fromHex("11".repeat(32));
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.quorum();
+    private final FakeNode node = new FakeNode("a", chain);
+    private final TestClock clock = new TestClock();
+    private TestDatabase database;
+    private WalletBench bench;
+    private Account payer;
+
+    @BeforeEach
+    void open() {
+        database = TestDatabase.sqlite(directory);
+        start();
+        payer = bench.faucet();
+        bench.round();
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void shouldExpireOnlyWhenItsNonceIsUsedUpAlsoAfterARestart() {
+        Transfer transfer = submitted(order().withFee(Amount.ofCoins(1)));
+        clock.pass(HOUR);
+        bench.round();
+        assertThat(bench.current(transfer).isBeingCancelled()).isFalse();
+
+        bench.close();
+        chain.loseMempool();
+        clock.pass(Duration.ofMillis(1));
+        start();
+        bench.awaitReplacement(transfer);
+
+        assertThat(bench.current(transfer).state().isOpen()).isTrue();
+        bench.runUntil(() -> bench.isIn(transfer, TransferState.EXPIRED));
+        assertThat(bench.current(transfer).transaction().fee().mon()).isEqualTo(TransferReplacements.MAX_OWN_FEE);
+        assertThat(chain.nextNonce(payer.key())).isEqualTo(1);
+        assertThat(chain.balance(SHOP)).isZero();
+    }
+
+    @Test
+    void shouldCountAPaymentThatWinsAgainstItsCancellation() {
+        Transfer transfer = submitted(order());
+        node.setRefusing(true);
+        clock.pass(HOUR.multipliedBy(2));
+        bench.lookUntil(() -> bench.current(transfer).isBeingCancelled());
+
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen());
+
+        assertThat(bench.current(transfer).state()).isEqualTo(TransferState.FINAL);
+        assertThat(chain.balance(SHOP)).isEqualTo(5);
+    }
+
+    @Test
+    void shouldNeverSignAPaymentAfterItsTime() {
+        Order order = order();
+        clock.pass(HOUR.multipliedBy(2));
+
+        Transfer transfer = bench.pay(payer, order, "tea").join().transfer();
+
+        bench.runUntil(() -> bench.isIn(transfer, TransferState.EXPIRED));
+        assertThat(bench.current(transfer).transactions()).noneMatch(transfer::isPaidBy);
+    }
+
+    @Test
+    void shouldPayAgainWhatARestoredChainHasLost() {
+        chain.mine(2);
+        Transfer transfer = submitted(order());
+        bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
+        clock.pass(HOUR.multipliedBy(2));
+
+        chain.goBackTo(2);
+        chain.mine(5);
+
+        bench.lookUntil(() -> chain.mempoolSize() > 0);
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen());
+        assertThat(chain.balance(SHOP)).isEqualTo(5);
+    }
+
+    private void start() {
+        bench = new WalletBench(database, directory, chain, List.of(node), store -> store, clock);
+    }
+
+    private Order order() {
+        return Order.of(SHOP, Amount.ofMon(5)).withValidUntil(36_000).expiringAt(clock.millis() + HOUR.toMillis());
+    }
+
+    private Transfer submitted(Order order) {
+        Transfer transfer = bench.pay(payer, order, "tea").join().transfer();
+        bench.lookUntil(() -> bench.isIn(transfer, TransferState.SUBMITTED));
+        return transfer;
+    }
+}
