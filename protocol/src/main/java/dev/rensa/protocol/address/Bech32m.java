@@ -22,6 +22,7 @@ final class Bech32m {
     private static final char SEPARATOR = '1';
     private static final int CHECKSUM_CONSTANT = 0x2bc830a3;
     private static final int[] GENERATOR = {0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3};
+    private static final int[] GENERATOR_SUMS = generatorSums();
     private static final byte NOT_A_SYMBOL = -1;
     private static final byte[] SYMBOL_BY_CHARACTER = symbolByCharacter();
 
@@ -79,7 +80,7 @@ final class Bech32m {
             throw new InvalidAddressException(
                     "the text has " + text.length() + " characters; an address has at most " + MAX_LENGTH);
         }
-        requireOneCase(text);
+        String lowerCase = toLowerCase(text);
         // Only the prefix may contain the separator's character, so the last one separates.
         int separator = text.lastIndexOf(SEPARATOR);
         if (separator < 0) {
@@ -88,7 +89,6 @@ final class Bech32m {
         if (separator == 0) {
             throw new InvalidAddressException("the text has no prefix before the separator `1`");
         }
-        String lowerCase = text.toLowerCase(Locale.ROOT);
         return new Bech32m(lowerCase, lowerCase.substring(0, separator));
     }
 
@@ -130,8 +130,8 @@ final class Bech32m {
                 + ", which is not allowed after the prefix of an address");
     }
 
-    private static void requireOneCase(String text) {
-        boolean lower = false;
+    /** Also checks that the text is printable and has only one case. */
+    private static String toLowerCase(String text) {
         boolean upper = false;
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
@@ -139,13 +139,16 @@ final class Bech32m {
                 throw new InvalidAddressException(
                         "character " + (i + 1) + " is " + quote(character) + ", which is not allowed in an address");
             }
-            lower |= character >= 'a' && character <= 'z';
             upper |= isUpperCase(character);
         }
-        if (lower && upper) {
+        if (!upper) {
+            return text;
+        }
+        if (!text.equals(text.toUpperCase(Locale.ROOT))) {
             throw new InvalidAddressException(
                     "the text mixes upper and lower case; an address must use only one of them");
         }
+        return text.toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -170,22 +173,25 @@ final class Bech32m {
     }
 
     private static int step(int remainder, int symbol) {
-        int top = remainder >>> 25;
-        int next = ((remainder & 0x1ffffff) << 5) ^ symbol;
-        for (int i = 0; i < GENERATOR.length; i++) {
-            if (((top >>> i) & 1) != 0) {
-                next ^= GENERATOR[i];
-            }
+        return ((remainder & 0x1ffffff) << 5) ^ symbol ^ GENERATOR_SUMS[remainder >>> 25];
+    }
+
+    /** For each value of five bits, the sum of the generators that its bits select. */
+    private static int[] generatorSums() {
+        int[] sums = new int[1 << GENERATOR.length];
+        for (int bits = 1; bits < sums.length; bits++) {
+            sums[bits] = sums[bits & (bits - 1)] ^ GENERATOR[Integer.numberOfTrailingZeros(bits)];
         }
-        return next;
+        return sums;
     }
 
     private static boolean isPrintable(char character) {
         return character >= 33 && character <= 126;
     }
 
+    /** One comparison, whose result is predictable in a text that mixes digits and lower-case letters. */
     private static boolean isUpperCase(char character) {
-        return character >= 'A' && character <= 'Z';
+        return (char) (character - 'A') <= 'Z' - 'A';
     }
 
     /**

@@ -22,6 +22,9 @@ public final class Memo {
      * @throws MalformedException if it is longer than {@link #MAX_BYTES} or holds a lone surrogate
      */
     public static byte[] encode(String memo) {
+        if (memo.isEmpty()) {
+            return new byte[0];
+        }
         try {
             ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(memo));
             if (encoded.remaining() > MAX_BYTES) {
