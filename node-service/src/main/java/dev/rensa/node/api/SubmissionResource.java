@@ -18,10 +18,13 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import io.smallrye.common.annotation.Blocking;
 import io.smallrye.common.annotation.NonBlocking;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts transactions from clients and passes them to the mempool. */
@@ -80,7 +83,14 @@ public class SubmissionResource implements SubmissionApi {
                         .tryOut(transaction)
                         // Estimates walk over the mempool, so they must not run on the writer or an event loop.
                         .thenApplyAsync(trial -> view(transaction, trial.admission(), consequences(transaction, trial)))
-                : submissions.submit(transaction).thenApply(admission -> view(transaction, admission, null));
+                : submissions
+                        .submit(transaction, eventLoop())
+                        .thenApply(admission -> view(transaction, admission, null));
+    }
+
+    private static Executor eventLoop() {
+        Context context = Vertx.currentContext();
+        return task -> context.runOnContext(_ -> task.run());
     }
 
     private static SubmissionView view(

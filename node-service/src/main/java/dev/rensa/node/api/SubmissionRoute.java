@@ -1,14 +1,13 @@
 package dev.rensa.node.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.rensa.protocol.api.Problem;
+import dev.rensa.protocol.api.SubmissionView;
 import dev.rensa.protocol.api.TransactionRequest;
 import dev.rensa.service.http.BodySizeGuard;
 import dev.rensa.service.http.ProblemMappers;
 import dev.rensa.service.http.ProblemResponses;
-import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -18,7 +17,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the usual form of {@code POST /transactions} without Jakarta REST, whose filters and content negotiation cost
@@ -37,17 +38,15 @@ class SubmissionRoute {
             Set.of("application/json", "application/json; charset=utf-8", "application/json;charset=utf-8");
     private static final Set<String> ACCEPTS = Set.of(
             "*/*", "application/json", "application/json, " + Problem.MEDIA_TYPE, "application/json, text/plain, */*");
-    private static final String RESPONSE_TYPE = "application/json;charset=UTF-8";
+    private static final CharSequence RESPONSE_TYPE = HttpHeaders.createOptimized("application/json;charset=UTF-8");
 
     private final SubmissionResource submissions;
     private final ProblemMappers problems;
-    private final ObjectMapper json;
     private final ObjectReader requests;
 
     SubmissionRoute(SubmissionResource submissions, ProblemMappers problems, ObjectMapper json) {
         this.submissions = submissions;
         this.problems = problems;
-        this.json = json;
         this.requests = json.readerFor(TransactionRequest.class);
     }
 
@@ -80,17 +79,14 @@ class SubmissionRoute {
 
     @SuppressWarnings("deprecation") // Vert.x has no other public way to pass on a body that was read.
     private void submit(RoutingContext routing, Buffer body) {
-        Context loop = routing.vertx().getOrCreateContext();
         try {
-            var _ = submissions
-                    .submit(requests.<TransactionRequest>readValue(body.getBytes()), false)
-                    .whenComplete((view, failure) -> loop.runOnContext(_ -> {
-                        if (failure == null) {
-                            respond(routing, view);
-                        } else {
-                            ProblemResponses.send(routing, problems.problem(failure));
-                        }
-                    }));
+            var _ = submissions.submit(read(body.getBytes()), false).whenComplete((view, failure) -> {
+                if (failure == null) {
+                    respond(routing, view);
+                } else {
+                    ProblemResponses.send(routing, problems.problem(failure));
+                }
+            });
         } catch (IOException | RuntimeException e) {
             // Nothing was submitted, so Jakarta REST can start again and report the error.
             routing.setBody(body);
@@ -98,13 +94,14 @@ class SubmissionRoute {
         }
     }
 
-    private void respond(RoutingContext routing, Object body) {
-        try {
-            routing.response()
-                    .putHeader(HttpHeaders.CONTENT_TYPE, RESPONSE_TYPE)
-                    .end(Buffer.buffer(json.writeValueAsBytes(body)));
-        } catch (JsonProcessingException e) {
-            routing.fail(e);
-        }
+    private @Nullable TransactionRequest read(byte[] body) throws IOException {
+        Optional<TransactionRequest> plain = PlainSubmission.read(body);
+        return plain.isPresent() ? plain.get() : requests.readValue(body);
+    }
+
+    private static void respond(RoutingContext routing, SubmissionView view) {
+        routing.response()
+                .putHeader(HttpHeaders.CONTENT_TYPE, RESPONSE_TYPE)
+                .end(Buffer.buffer(PlainSubmission.write(view)));
     }
 }

@@ -6,16 +6,18 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.http.ProblemException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** A bounded queue of transactions from the API to the mempool. Thread-safe. */
 public interface Submissions {
 
     /**
-     * Offers a transaction; many of these are handed to the writer together.
+     * Offers a transaction. Those that an event loop reads in one turn are handed to the writer together.
      *
+     * @param loop runs a task on the caller's event loop, after its current turn. The result completes there
      * @return the outcome of it; fails with a {@link ProblemException} when too many wait
      */
-    CompletionStage<Admission> submit(Transaction transaction);
+    CompletionStage<Admission> submit(Transaction transaction, Executor loop);
 
     /**
      * Offers a batch.

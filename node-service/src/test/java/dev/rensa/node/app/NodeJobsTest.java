@@ -57,7 +57,7 @@ class NodeJobsTest {
     void shouldRunEveryJobAndSaveTheMempool() {
         Transaction waiting = TestNetwork.transfer(0, 0, 700, 10);
         MempoolFile file = new MempoolFile(config.dataDir(), waiting.networkId());
-        node.submissions.submit(waiting).toCompletableFuture().join();
+        node.submissions.submit(waiting, Runnable::run).toCompletableFuture().join();
 
         PeerNode.await("all jobs", () -> runs.byJob.size() == 4);
         PeerNode.await("the saved mempool", () -> file.load().contains(waiting));

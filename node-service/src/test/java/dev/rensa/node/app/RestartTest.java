@@ -57,8 +57,10 @@ class RestartTest {
         first.start();
         List<Block> mined =
                 first.miner.mine(Optional.empty(), 3).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
-        Admission admission =
-                first.submissions.submit(waiting).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+        Admission admission = first.submissions
+                .submit(waiting, Runnable::run)
+                .toCompletableFuture()
+                .get(BOUND_SECONDS, TimeUnit.SECONDS);
         first.stop();
 
         RunningNode second = open(Map.of());
@@ -94,7 +96,10 @@ class RestartTest {
         node.start();
         try {
             await(() -> node.store.chain.head().height() == 1);
-            node.submissions.submit(transfer).toCompletableFuture().get(BOUND_SECONDS, TimeUnit.SECONDS);
+            node.submissions
+                    .submit(transfer, Runnable::run)
+                    .toCompletableFuture()
+                    .get(BOUND_SECONDS, TimeUnit.SECONDS);
             await(() -> node.store.chain.position(transfer.id()).isPresent());
         } finally {
             node.stop();

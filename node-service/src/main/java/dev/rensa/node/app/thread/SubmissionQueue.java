@@ -12,14 +12,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Batches transactions that arrive one by one, so that one writer task handles many. The next batch collects while the
- * writer is busy.
+ * Batches transactions that arrive one by one, so that one writer task handles many. A batch collects until an event
+ * loop has read all its connections, and while the writer is busy. Waking the writer for each transaction would cost
+ * more than admitting it.
  */
 public final class SubmissionQueue implements Submissions {
 
@@ -29,7 +31,7 @@ public final class SubmissionQueue implements Submissions {
     /** Transactions that are handed over at once. */
     private static final int MAX_TOGETHER = 2_000;
 
-    private record Offer(Transaction transaction, CompletableFuture<Admission> answer) {
+    private record Offer(Transaction transaction, Executor loop, CompletableFuture<Admission> answer) {
 
         /** A large transaction counts as several, because no budget of request bodies covers single ones. */
         int places() {
@@ -37,7 +39,20 @@ public final class SubmissionQueue implements Submissions {
         }
 
         static int places(List<Offer> offers) {
-            return offers.stream().mapToInt(Offer::places).sum();
+            int places = 0;
+            for (Offer offer : offers) {
+                places += offer.places();
+            }
+            return places;
+        }
+
+        /** Completes on the event loop, so that the writer does not build the response. */
+        void complete(Admission admission) {
+            loop.execute(() -> answer.complete(admission));
+        }
+
+        void fail(Throwable cause) {
+            loop.execute(() -> answer.completeExceptionally(cause));
         }
     }
 
@@ -72,11 +87,13 @@ public final class SubmissionQueue implements Submissions {
     }
 
     @Override
-    public CompletionStage<Admission> submit(Transaction transaction) {
-        Offer offer = new Offer(transaction, new CompletableFuture<>());
+    public CompletionStage<Admission> submit(Transaction transaction, Executor loop) {
+        Offer offer = new Offer(transaction, loop, new CompletableFuture<>());
         enter(offer.places());
         offers.add(offer);
-        askForHandover();
+        if (handoverAsked.compareAndSet(false, true)) {
+            loop.execute(this::askForHandover);
+        }
         return offer.answer();
     }
 
@@ -125,13 +142,13 @@ public final class SubmissionQueue implements Submissions {
 
     /** Callers are event loops and must not block, so they are refused when the writer's queue is full. */
     private void askForHandover() {
-        if (handoverAsked.compareAndSet(false, true) && !writer.offer(this::handOver)) {
+        if (!writer.offer(this::handOver)) {
             // Clear the flag before draining the queue, so that an offer that arrived meanwhile is also refused here.
             handoverAsked.set(false);
             List<Offer> refused = takeOffers(Integer.MAX_VALUE);
             waiting.addAndGet(-Offer.places(refused));
             ProblemException why = cannotTake();
-            refused.forEach(offer -> offer.answer().completeExceptionally(why));
+            refused.forEach(offer -> offer.fail(why));
         }
     }
 
@@ -142,14 +159,16 @@ public final class SubmissionQueue implements Submissions {
         if (batch.isEmpty()) {
             return;
         }
-        if (batch.size() == MAX_TOGETHER) {
+        if (batch.size() == MAX_TOGETHER && handoverAsked.compareAndSet(false, true)) {
             askForHandover();
         }
+        List<Transaction> transactions = new ArrayList<>(batch.size());
+        batch.forEach(offer -> transactions.add(offer.transaction()));
         new Handover(
-                        batch.stream().map(Offer::transaction).toList(),
+                        transactions,
                         Offer.places(batch),
                         admissions -> answer(batch, admissions),
-                        failure -> batch.forEach(offer -> offer.answer().completeExceptionally(failure)))
+                        failure -> batch.forEach(offer -> offer.fail(failure)))
                 .begin();
     }
 
@@ -166,12 +185,9 @@ public final class SubmissionQueue implements Submissions {
     }
 
     private static void answer(List<Offer> batch, List<Admission> admissions) {
-        // Complete on another thread, so that the writer does not build the responses.
-        var _ = CompletableFuture.runAsync(() -> {
-            for (int i = 0; i < batch.size(); i++) {
-                batch.get(i).answer().complete(admissions.get(i));
-            }
-        });
+        for (int i = 0; i < batch.size(); i++) {
+            batch.get(i).complete(admissions.get(i));
+        }
     }
 
     private void enter(int count) {

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -45,10 +47,32 @@ class SubmissionQueueTest {
         SubmissionQueue queue = queue(
                 (offered, whenDone) -> whenDone.accept(Collections.nCopies(offered.size(), new Admission.Pending())));
 
-        assertThat(await(queue.submit(TRANSFER))).isEqualTo(new Admission.Pending());
+        assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Pending());
         assertThat(await(queue.submitAll(List.of(TRANSFER, TRANSFER)))).hasSize(2);
 
         assertThat(queue.waiting()).isZero();
+    }
+
+    @Test
+    void shouldHandOverATurnOfTheEventLoopAtOnceAndAnswerThere() throws Exception {
+        List<Integer> batches = new ArrayList<>();
+        SubmissionQueue queue = queue((offered, whenDone) -> {
+            batches.add(offered.size());
+            whenDone.accept(List.of(new Admission.Pending(), new Admission.Known()));
+        });
+        Queue<Runnable> loop = new ConcurrentLinkedQueue<>();
+        CompletionStage<Admission> first = queue.submit(TRANSFER, loop::add);
+        await(writer.call(() -> 0));
+        CompletionStage<Admission> second = queue.submit(TRANSFER, loop::add);
+
+        loop.remove().run();
+        await(writer.call(() -> 0));
+
+        assertThat(batches).containsExactly(2);
+        assertThat(first).isNotDone();
+        loop.forEach(Runnable::run);
+        assertThat(first).isCompletedWithValue(new Admission.Pending());
+        assertThat(second).isCompletedWithValue(new Admission.Known());
     }
 
     @Test
@@ -62,11 +86,12 @@ class SubmissionQueueTest {
             whenDone.accept(List.of(new Admission.Known()));
         });
 
-        assertThatThrownBy(() -> await(queue.submit(TRANSFER))).hasRootCauseMessage("a mistake in the mempool");
+        assertThatThrownBy(() -> await(queue.submit(TRANSFER, Runnable::run)))
+                .hasRootCauseMessage("a mistake in the mempool");
         assertThatThrownBy(() -> await(queue.submitAll(List.of(TRANSFER))))
                 .hasRootCauseMessage("a mistake in the mempool");
         assertThatThrownBy(() -> await(queue.tryOut(TRANSFER))).hasRootCauseMessage("nobody can try anything out");
-        assertThat(await(queue.submit(TRANSFER))).isEqualTo(new Admission.Known());
+        assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Known());
 
         assertThat(queue.waiting()).isZero();
     }
@@ -81,7 +106,7 @@ class SubmissionQueueTest {
             // Fills the queue behind the task that holds the writer up.
         }
 
-        CompletionStage<Admission> single = queue.submit(TRANSFER);
+        CompletionStage<Admission> single = queue.submit(TRANSFER, Runnable::run);
         CompletionStage<List<Admission>> batch = queue.submitAll(List.of(TRANSFER));
         CompletionStage<Trial> trial = queue.tryOut(TRANSFER);
 
@@ -92,7 +117,7 @@ class SubmissionQueueTest {
         goOn.countDown();
         CompletionStage<Integer> emptied = writer.call(() -> 0);
         await(emptied);
-        assertThat(await(queue.submit(TRANSFER))).isEqualTo(new Admission.Pending());
+        assertThat(await(queue.submit(TRANSFER, Runnable::run))).isEqualTo(new Admission.Pending());
     }
 
     @Test
@@ -100,7 +125,7 @@ class SubmissionQueueTest {
         SubmissionQueue queue = queue((offered, whenDone) -> {});
         writer.stop(() -> {}, STOP_BOUND);
 
-        assertRefused(queue.submit(TRANSFER), RejectionReason.SHUTTING_DOWN);
+        assertRefused(queue.submit(TRANSFER, Runnable::run), RejectionReason.SHUTTING_DOWN);
         assertRefused(queue.submitAll(List.of(TRANSFER)), RejectionReason.SHUTTING_DOWN);
         assertThat(queue.waiting()).isZero();
     }
