@@ -44,6 +44,9 @@ class NodeHttp implements HttpRules {
 
     private final Provider<ApiSettings> settings;
 
+    /** Kept, because looking up the settings for each request is slow. Threads that race create equal values. */
+    private BodySizeGuard.@Nullable Limit transactionLimit;
+
     NodeHttp(Provider<ApiSettings> settings) {
         this.settings = settings;
     }
@@ -79,10 +82,16 @@ class NodeHttp implements HttpRules {
 
     @Override
     public Optional<BodySizeGuard.Limit> bodyLimit(String path) {
-        return path.equals(SubmissionRoute.PATH)
-                ? Optional.of(new BodySizeGuard.Limit(
-                        settings.get().maxTransactionBodyBytes(), "rensa.api.max-transaction-body"))
-                : Optional.empty();
+        return path.equals(SubmissionRoute.PATH) ? Optional.of(transactionLimit()) : Optional.empty();
+    }
+
+    private BodySizeGuard.Limit transactionLimit() {
+        BodySizeGuard.Limit limit = transactionLimit;
+        if (limit == null) {
+            limit = new BodySizeGuard.Limit(settings.get().maxTransactionBodyBytes(), "rensa.api.max-transaction-body");
+            transactionLimit = limit;
+        }
+        return limit;
     }
 
     @Override

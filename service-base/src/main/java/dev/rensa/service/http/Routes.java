@@ -93,7 +93,15 @@ public class Routes {
     /** Whether a path without variables exists, but lacks a method. Fast enough for every request. */
     boolean lacks(String path, String method) {
         List<Route> routes = byTemplate.get(path);
-        return routes != null && routes.stream().noneMatch(route -> route.serves(method));
+        if (routes == null) {
+            return false;
+        }
+        for (Route route : routes) {
+            if (route.serves(method)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The header Allow of a path. A path without routes can only be read, because it may be a page or a file. */

@@ -6,6 +6,7 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
 public record RequestOrigin(String address, String host, Optional<String> page, boolean forwarded) {
 
     /** The headers that proxies add (RFC 7239, RFC 9110 and common practice), in lower case. */
-    private static final Set<String> FORWARDING = Set.of("forwarded", "via", "x-real-ip", "x-client-ip");
+    private static final List<String> FORWARDING = List.of("forwarded", "via", "x-real-ip", "x-client-ip");
 
     /** Header prefixes of reverse proxies and service mesh sidecars. */
     private static final List<String> FORWARDING_PREFIXES = List.of("x-forwarded-", "x-envoy-", "l5d-");
@@ -30,8 +31,7 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     /** The address from which Istio's sidecar passes on the calls of other pods. Local programs never get it. */
     private static final String SIDECAR = "127.0.0.6";
 
-    private static final Pattern LOOPBACK_NAME =
-            Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)]");
+    private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\.[0-9]{1,3}){3}|\\[(::1|0:0:0:0:0:0:0:1)]");
 
     /** Matches an origin with a host and a port. */
     private static final Pattern PAGE_WITH_PORT = Pattern.compile("https?://(.+):[0-9]{1,5}");
@@ -43,7 +43,16 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
                 address == null ? "" : address,
                 hostOf(request),
                 Optional.ofNullable(request.getHeader(HttpHeaders.ORIGIN)),
-                request.headers().names().stream().anyMatch(RequestOrigin::isForwarding));
+                isForwarded(request));
+    }
+
+    private static boolean isForwarded(HttpServerRequest request) {
+        for (Map.Entry<String, String> header : request.headers()) {
+            if (isForwarding(header.getKey())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String hostOf(HttpServerRequest request) {
@@ -56,8 +65,17 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
     }
 
     public static boolean isForwarding(String header) {
-        String name = header.toLowerCase(Locale.ROOT);
-        return FORWARDING.contains(name) || FORWARDING_PREFIXES.stream().anyMatch(name::startsWith);
+        for (String name : FORWARDING) {
+            if (name.equalsIgnoreCase(header)) {
+                return true;
+            }
+        }
+        for (String prefix : FORWARDING_PREFIXES) {
+            if (header.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the connection comes over this machine's loopback, either from a program here or from a proxy. */
@@ -99,7 +117,10 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
      * name alone, as nginx does with {@code $host}.
      */
     public boolean lostPortAtProxy() {
-        Matcher origin = PAGE_WITH_PORT.matcher(page.orElse(""));
+        if (page.isEmpty()) {
+            return false;
+        }
+        Matcher origin = PAGE_WITH_PORT.matcher(page.get());
         return origin.matches() && origin.group(1).equalsIgnoreCase(host);
     }
 
@@ -111,7 +132,14 @@ public record RequestOrigin(String address, String host, Optional<String> page, 
      */
     public boolean isUnderForeignName(Set<String> allowedHosts) {
         String name = hostName();
-        return mayBeLocal() && !LOOPBACK_NAME.matcher(name).matches() && !allowedHosts.contains(name);
+        return !isLoopbackName(name) && !allowedHosts.contains(name) && mayBeLocal();
+    }
+
+    /** The usual names need no pattern, which matters because every request is checked. */
+    private static boolean isLoopbackName(String name) {
+        return name.equals("localhost")
+                || name.equals("127.0.0.1")
+                || LOOPBACK_ADDRESS.matcher(name).matches();
     }
 
     /** The host in lower case, without its port; an IPv6 address keeps its brackets. */

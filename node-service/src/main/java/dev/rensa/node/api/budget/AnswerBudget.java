@@ -1,5 +1,6 @@
 package dev.rensa.node.api.budget;
 
+import dev.rensa.service.http.MethodGuard;
 import dev.rensa.service.http.ProblemResponses;
 import dev.rensa.service.limit.MinimumPace;
 import io.netty.channel.ChannelHandlerContext;
@@ -49,7 +50,8 @@ class AnswerBudget {
     }
 
     private void admit(RoutingContext routing) {
-        if (!LARGE_RESPONSES.matcher(routing.normalizedPath()).matches()) {
+        if (!MethodGuard.reads(routing.request())
+                || !LARGE_RESPONSES.matcher(routing.normalizedPath()).matches()) {
             routing.next();
             return;
         }
