@@ -11,9 +11,11 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.protocol.verdict.Rejection;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -134,12 +136,12 @@ public final class Mempool {
         // A node that catches up has an empty mempool, so skip the lookup of each mined transaction.
         FollowedChange followed =
                 senders.isEmpty() && change.disconnected().isEmpty() ? FollowedChange.NONE : FollowedChange.of(change);
-        for (PublicKey account : followed.accounts()) {
-            SenderQueue queue = senders.get(account);
-            if (queue != null) {
-                follow(queue, followed);
-            }
-        }
+        follow(
+                followed.accounts().stream()
+                        .map(senders::get)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                followed);
         for (Transaction transaction : followed.abandoned()) {
             restore(transaction, followed);
         }
@@ -150,7 +152,7 @@ public final class Mempool {
     /** Checks every sender again after a snapshot has replaced all accounts. */
     public void baseInstalled(long now) {
         beginStep(now);
-        List.copyOf(senders.values()).forEach(queue -> follow(queue, FollowedChange.NONE));
+        follow(List.copyOf(senders.values()), FollowedChange.NONE);
         dropOutdated();
         finishStep();
     }
@@ -345,16 +347,18 @@ public final class Mempool {
         departures.removed(entry.transaction(), cause, nowMillis);
     }
 
-    private void follow(SenderQueue queue, FollowedChange change) {
-        for (PooledTransaction obsolete : queue.advance(chain.account(queue.sender()))) {
-            index.remove(obsolete);
-            queue.served(nextSequence);
-            Transaction transaction = obsolete.transaction();
+    private void follow(List<SenderQueue> queues, FollowedChange change) {
+        List<PooledTransaction> obsolete = new ArrayList<>();
+        queues.forEach(queue -> obsolete.addAll(queue.advance(chain.account(queue.sender()))));
+        index.removeAll(obsolete);
+        for (PooledTransaction entry : obsolete) {
+            entry.queue().served(nextSequence);
+            Transaction transaction = entry.transaction();
             if (!change.connects(transaction.id()) && !planner.isMined(transaction)) {
                 departures.removed(transaction, Departures.nonceSpent(transaction), nowMillis);
             }
         }
-        settle(queue);
+        queues.forEach(this::settle);
     }
 
     private void restore(Transaction transaction, FollowedChange change) {

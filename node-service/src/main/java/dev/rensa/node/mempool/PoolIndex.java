@@ -4,6 +4,7 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.protocol.transaction.AssetTransaction;
 import dev.rensa.protocol.transaction.CoinTransaction;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -106,6 +107,13 @@ final class PoolIndex {
                 return entries.isEmpty() ? null : entries;
             });
         }
+    }
+
+    /** Removes them in the order of the indexes, so that each search finds its path in the processor's cache. */
+    void removeAll(List<PooledTransaction> entries) {
+        List<PooledTransaction> sorted = new ArrayList<>(entries);
+        Collections.sort(sorted);
+        sorted.forEach(this::remove);
     }
 
     private static long deadlineOf(PooledTransaction entry) {

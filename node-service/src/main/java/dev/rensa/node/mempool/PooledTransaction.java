@@ -13,12 +13,17 @@ public final class PooledTransaction extends FeePosition {
     private final Transaction transaction;
     private final SenderQueue queue;
     private final long arrivedMillis;
+
+    /** A copy, so that a search by nonce does not load the transaction. */
+    private final long nonce;
+
     private boolean hasSucceeded;
 
     PooledTransaction(Transaction transaction, SenderQueue queue, long sequence, long arrivedMillis) {
         super(FeeRate.of(transaction), sequence);
         this.transaction = transaction;
         this.queue = queue;
+        this.nonce = transaction.nonce();
         this.arrivedMillis = arrivedMillis;
     }
 
@@ -92,6 +97,6 @@ public final class PooledTransaction extends FeePosition {
     }
 
     long nonce() {
-        return transaction.nonce();
+        return nonce;
     }
 }

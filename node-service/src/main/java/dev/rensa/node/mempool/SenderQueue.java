@@ -4,11 +4,7 @@ import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.execution.Reservation;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.transaction.AssetTransaction;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SenderQueue {
 
-    private final ConcurrentSkipListMap<Long, PooledTransaction> entries = new ConcurrentSkipListMap<>();
+    private final NonceIndex entries = new NonceIndex();
     private AccountState account;
-
-    /** Cached, because computing the size of a skip list is expensive. */
-    private int size;
 
     /** Lowest nonce that is not pending. */
     private long pendingEnd;
@@ -63,11 +56,11 @@ final class SenderQueue {
     }
 
     int size() {
-        return size;
+        return entries.size();
     }
 
     boolean isEmpty() {
-        return entries.isEmpty();
+        return size() == 0;
     }
 
     @Nullable
@@ -101,24 +94,23 @@ final class SenderQueue {
 
     /** The one with the highest nonce; the queue must not be empty. */
     PooledTransaction last() {
-        return entries.lastEntry().getValue();
+        return entries.last();
     }
 
     /** All of them by nonce. */
     List<PooledTransaction> all() {
-        return List.copyOf(entries.values());
+        return entries.from(0);
     }
 
     /** The transactions from a nonce on, ascending. */
-    Collection<PooledTransaction> from(long nonce) {
-        return entries.tailMap(nonce, true).values();
+    List<PooledTransaction> from(long nonce) {
+        return entries.from(nonce);
     }
 
     /** The one with the next lower nonce. */
     @Nullable
     PooledTransaction before(long nonce) {
-        Map.Entry<Long, PooledTransaction> lower = entries.lowerEntry(nonce);
-        return lower == null ? null : lower.getValue();
+        return entries.before(nonce);
     }
 
     /**
@@ -137,8 +129,7 @@ final class SenderQueue {
      */
     @Nullable
     PooledTransaction put(PooledTransaction entry) {
-        PooledTransaction replaced = entries.put(entry.nonce(), entry);
-        size++;
+        PooledTransaction replaced = entries.put(entry);
         assetCount += entry.transaction() instanceof AssetTransaction ? 1 : 0;
         if (replaced != null) {
             countDeparture(replaced);
@@ -154,7 +145,7 @@ final class SenderQueue {
         while (entry.nonce() < pendingEnd) {
             demoteLast();
         }
-        if (entries.remove(entry.nonce()) != null) {
+        if (entries.remove(entry.nonce())) {
             countDeparture(entry);
         }
     }
@@ -165,19 +156,17 @@ final class SenderQueue {
      * @return transactions below the account's next nonce: mined, or in conflict with mined ones
      */
     List<PooledTransaction> advance(AccountState newAccount) {
-        List<PooledTransaction> obsolete = new ArrayList<>();
         if (newAccount.nextNonce() < account.nextNonce()) {
             // A reorganisation undid transactions that the pending ones depend on. Recount from the new nonce.
             pendingEnd = newAccount.nextNonce();
             reserved = Reservation.NONE;
         }
-        while (!entries.isEmpty() && entries.firstKey() < newAccount.nextNonce()) {
-            PooledTransaction first = entries.pollFirstEntry().getValue();
-            countDeparture(first);
-            if (first.nonce() < pendingEnd) {
-                reserved = reserved.without(first.transaction());
+        List<PooledTransaction> obsolete = entries.removeBelow(newAccount.nextNonce());
+        for (PooledTransaction entry : obsolete) {
+            countDeparture(entry);
+            if (entry.nonce() < pendingEnd) {
+                reserved = reserved.without(entry.transaction());
             }
-            obsolete.add(first);
         }
         pendingEnd = Math.max(pendingEnd, newAccount.nextNonce());
         account = newAccount;
@@ -206,7 +195,6 @@ final class SenderQueue {
     }
 
     private void countDeparture(PooledTransaction entry) {
-        size--;
         assetCount -= entry.transaction() instanceof AssetTransaction ? 1 : 0;
         revision++;
     }
@@ -225,6 +213,6 @@ final class SenderQueue {
     }
 
     private SenderView makeView() {
-        return new SenderView(account, reserved.available(account), pendingEnd, size);
+        return new SenderView(account, reserved.available(account), pendingEnd, size());
     }
 }
