@@ -3,6 +3,7 @@ package dev.rensa.node.app;
 import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.app.settings.GenesisChoice;
 import dev.rensa.node.app.settings.NodeConfig;
+import dev.rensa.node.app.settings.SettingsBounds;
 import dev.rensa.node.chain.Chain;
 import dev.rensa.node.chain.Consensus;
 import dev.rensa.node.chain.ProofOfWork;
@@ -96,10 +97,12 @@ final class MaintenanceCommands {
 
     private static NodeConfig readSettings() {
         try {
-            return ConfigUtils.configBuilder()
+            NodeConfig config = ConfigUtils.configBuilder()
                     .withMapping(NodeConfig.class)
                     .build()
                     .getConfigMapping(NodeConfig.class);
+            SettingsBounds.check(config);
+            return config;
         } catch (ConfigValidationException e) {
             throw new CannotStartException("A setting is invalid: " + e.getMessage());
         }

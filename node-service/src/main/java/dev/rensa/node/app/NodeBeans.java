@@ -12,6 +12,7 @@ import dev.rensa.node.app.miner.NoMiner;
 import dev.rensa.node.app.report.NodeCounters;
 import dev.rensa.node.app.settings.NodeConfig;
 import dev.rensa.node.app.settings.NodeSettings;
+import dev.rensa.node.app.settings.SettingsBounds;
 import dev.rensa.node.app.settings.SettingsCheck;
 import dev.rensa.node.chain.AdjustedClock;
 import dev.rensa.node.chain.ChainView;
@@ -46,6 +47,7 @@ class NodeBeans {
             NodeCounters counters,
             MeterRegistry registry) {
         SettingsCheck.check(ConfigProvider.getConfig());
+        SettingsBounds.check(config);
         this.node = new RunningNode(config, version, vertx, clock, stream, counters);
         new NodeGauges(registry, node).register(stream);
     }

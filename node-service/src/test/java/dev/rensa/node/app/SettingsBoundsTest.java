@@ -3,11 +3,11 @@ package dev.rensa.node.app;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rensa.node.app.settings.CannotStartException;
 import dev.rensa.node.app.settings.NodeConfig;
-import io.smallrye.config.ConfigValidationException;
+import dev.rensa.node.app.settings.SettingsBounds;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import io.smallrye.config.validator.BeanValidationConfigValidatorImpl;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsBoundsTest {
     @Test
     void shouldTakeTheDefaults() {
-        assertThatCode(() -> config(Map.of())).doesNotThrowAnyException();
+        assertThatCode(() -> check(Map.of())).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -36,25 +36,24 @@ class SettingsBoundsTest {
             rensa.api.max-event-clients        | -1        | rensa.api.max-event-clients is -1
             """)
     void shouldNameTheKeyAndItsBounds(String key, String value, String sentence) {
-        assertThatThrownBy(() -> config(Map.of(key, value)))
-                .isInstanceOf(ConfigValidationException.class)
+        assertThatThrownBy(() -> check(Map.of(key, value)))
+                .isInstanceOf(CannotStartException.class)
                 .hasMessageContaining(sentence);
     }
 
     @Test
     void shouldNameAllThatIsWrongAtOnce() {
-        assertThatThrownBy(() -> config(Map.of("rensa.peer.port", "-1", "rensa.api.max-batch", "0")))
+        assertThatThrownBy(() -> check(Map.of("rensa.peer.port", "-1", "rensa.api.max-batch", "0")))
                 .hasMessageContaining("rensa.peer.port is -1")
                 .hasMessageContaining("rensa.api.max-batch is 0");
     }
 
-    private static NodeConfig config(Map<String, String> settings) {
-        return new SmallRyeConfigBuilder()
+    private static void check(Map<String, String> settings) {
+        SettingsBounds.check(new SmallRyeConfigBuilder()
                 .withMapping(NodeConfig.class)
                 .withSources(new PropertiesConfigSource(settings, "test", 100))
                 .addDiscoveredConverters()
-                .withValidator(new BeanValidationConfigValidatorImpl())
                 .build()
-                .getConfigMapping(NodeConfig.class);
+                .getConfigMapping(NodeConfig.class));
     }
 }

@@ -1,20 +1,15 @@
 package dev.rensa.node.app.settings;
 
 import dev.rensa.node.mining.MiningMode;
-import dev.rensa.protocol.transaction.CoinTransaction;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithName;
-import jakarta.validation.constraints.Min;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.validator.constraints.Range;
-import org.hibernate.validator.constraints.time.DurationMax;
-import org.hibernate.validator.constraints.time.DurationMin;
 
-/** The settings of a node. */
+/** The settings of a node. {@link SettingsBounds} has their ranges. */
 @ConfigMapping(prefix = "rensa")
 public interface NodeConfig {
 
@@ -60,7 +55,6 @@ public interface NodeConfig {
      * alert.
      */
     @WithDefault("10000")
-    @Min(1)
     int maxReorgDepth();
 
     /** The key for administrative calls. Without one, they are allowed only on loopback. */
@@ -94,7 +88,6 @@ public interface NodeConfig {
 
         /** Port to listen on; 0 lets the system choose. */
         @WithDefault("7400")
-        @Range(min = 0, max = 65_535)
         int port();
 
         /** Name or address under which others reach this node; if unset, where its connections come from. */
@@ -102,17 +95,14 @@ public interface NodeConfig {
 
         /** Maximum number of connections, in both directions together. */
         @WithDefault("64")
-        @Range(min = 1, max = 10_000)
         int max();
 
         /** Maximum number of outbound connections. An eighth of all connections is reserved for them. */
         @WithDefault("8")
-        @Range(min = 1, max = 10_000)
         int maxOutbound();
 
         /** Maximum number of connections that come from one address; loopback is exempt. */
         @WithDefault("8")
-        @Range(min = 1, max = 10_000)
         int maxPerAddress();
 
         /** Node keys, 64 hexadecimal digits each; if set, every other node is refused. */
@@ -150,8 +140,6 @@ public interface NodeConfig {
 
         /** Time from one search to the next. */
         @WithDefault("20s")
-        @DurationMin(seconds = 1)
-        @DurationMax(days = 365)
         Duration interval();
 
         /** {@code host:port} of nodes that are always tried. */
@@ -195,7 +183,6 @@ public interface NodeConfig {
 
             /** UDP port, the same for all nodes. */
             @WithDefault("7400")
-            @Range(min = 1, max = 65_535)
             int port();
 
             /** Name of the network interface to use; all that can multicast if unset. */
@@ -241,7 +228,6 @@ public interface NodeConfig {
 
         /** The hash rate limit. 20,000 uses about 0.3% of a core. */
         @WithDefault("20000")
-        @Range(min = 1, max = 1_000_000_000)
         long maxHashesPerSecond();
 
         /** Address that receives subsidy and fees; the node key's account if unset. */
@@ -249,8 +235,6 @@ public interface NodeConfig {
 
         /** Mode {@code on-demand}: a block is mined without transactions once the tip is this old. */
         @WithDefault("60s")
-        @DurationMin(seconds = 1)
-        @DurationMax(days = 365)
         Duration heartbeat();
     }
 
@@ -259,22 +243,17 @@ public interface NodeConfig {
 
         /** Sum of the sizes of all transactions. A larger limit would need an unrealistic amount of memory. */
         @WithDefault("67108864")
-        @Range(min = 1 << 20, max = 64L << 30)
         long maxBytes();
 
         @WithDefault("20000")
-        @Range(min = 1, max = 1_000_000)
         int maxPerSender();
 
         /** How far beyond the sender's next nonce a transaction may be. */
         @WithDefault("20000")
-        @Range(min = 0, max = 1_000_000)
         long maxNonceGap();
 
         /** How long a transaction may wait. */
         @WithDefault("3h")
-        @DurationMin(seconds = 1)
-        @DurationMax(days = 365)
         Duration expiry();
     }
 
@@ -283,17 +262,14 @@ public interface NodeConfig {
 
         /** Largest body of a single transaction, in bytes. The default fits the largest one as hexadecimal digits. */
         @WithDefault("131072")
-        @Range(min = 4 * CoinTransaction.MAX_BYTES, max = 1 << 20)
         int maxTransactionBody();
 
         /** Maximum number of transactions of a batch. */
         @WithDefault("10000")
-        @Range(min = 1, max = 1_000_000)
         int maxBatch();
 
         /** Maximum number of open event streams. */
         @WithDefault("256")
-        @Range(min = 0, max = 100_000)
         int maxEventClients();
 
         /** Additional host names that local clients may use to call the node, such as that of a local reverse proxy. */
