@@ -74,6 +74,7 @@ final class NodeLogic implements AutoCloseable {
                 new QuorumNode.Time(ledgerClock, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), writer),
                 new SecureRandom(),
                 events.validatorReporter()));
+        quorum.map(QuorumNode::pacemaker).ifPresent(events::drive);
         quorum.filter(_ -> QuorumStart.takeFirstStartMark(config.dataDir())).ifPresent(QuorumNode::markFirstStart);
         this.validatorLab = quorum.filter(_ -> config.lab().enabled())
                 .map(it -> new ValidatorLab(it, store.consensus.orElseThrow(), self, store.storage));

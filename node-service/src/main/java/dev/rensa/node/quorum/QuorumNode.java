@@ -41,6 +41,9 @@ import java.util.random.RandomGenerator;
  */
 public final class QuorumNode implements PeerEvents, ValidatorHost {
 
+    /** How often timeouts and clocks are checked. Blocks do not wait for it. */
+    private static final long TICK_MILLIS = 50;
+
     private final Chain chain;
     private final VotingConsensus consensus;
     private final Mempool mempool;
@@ -51,7 +54,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     private final ValidatorClock clock;
     private final LongSupplier monotonicMillis;
     private final Timers timers;
-    private final long tickMillis;
+    private final Pacemaker pacemaker;
     private final Proposals proposals;
     private final OwnVotes own;
     private final Validator validator;
@@ -128,7 +131,6 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
 
         this.monotonicMillis = time.monotonicMillis();
         this.timers = time.timers();
-        this.tickMillis = Math.clamp(chain.genesis().spacingMillis() / 20, 5, 50);
         this.ballot = new Ballot(storage);
         this.evidence = new Evidence(storage);
         this.own = new OwnVotes(storage, self.key());
@@ -141,6 +143,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
                 consensus.state(),
                 this,
                 new EvidenceKeeper(evidence, this::broadcast, events));
+        this.pacemaker = new Pacemaker(timers, validator::millisUntilNewBlock, this::hasWork, this::step);
         this.proposals = new Proposals(mempool, random, validator::proposed);
         this.inbox = new ConsensusInbox(chain, consensus, validator, proposals, rules, labClock, random);
         this.stalls = new StallDetector(self.key(), validator);
@@ -167,7 +170,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     }
 
     private void tick() {
-        timers.after(tickMillis, this::tick);
+        timers.after(TICK_MILLIS, this::tick);
         Validators validators = consensus.state().validators();
         List<PeerLink> others = peers.validators();
         clock.compare(others, validators);
@@ -190,8 +193,13 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
         }
         followChain();
         if (isCaughtUp() && !restores.isAbandoned()) {
-            validator.step();
+            pacemaker.around(validator::step);
         }
+    }
+
+    /** What the mempool and the chain must notify of their changes. */
+    public Pacemaker pacemaker() {
+        return pacemaker;
     }
 
     /**
@@ -286,8 +294,7 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     @Override
     public void received(PeerLink link, Message message) {
         QuorumPeer peer = peers.find(link);
-        if (peer != null) {
-            router.received(link, peer, message, nowMillis());
+        if (peer != null && router.received(link, peer, message, nowMillis())) {
             step();
         }
     }

@@ -41,8 +41,14 @@ final class QuorumRouter {
         this.node = node;
     }
 
-    void received(PeerLink link, QuorumPeer peer, Message message, long nowMillis) {
+    /** Returns whether the consensus may have something to do now. */
+    boolean received(PeerLink link, QuorumPeer peer, Message message, long nowMillis) {
         switch (message) {
+            // These are most of the messages. The pacemaker hears of a transaction once the mempool has taken it.
+            case Message.AnnounceTransactions _, Message.GetTransactions _, Message.Transactions _ -> {
+                node.received(peer.certified(), message);
+                return false;
+            }
             case Message.Consensus content -> inbox.received(link, peer, content, nowMillis);
             // A stopped node takes no further block of any history.
             case Message.AnnounceTip _, Message.CompactBlock _
@@ -70,6 +76,7 @@ final class QuorumRouter {
             }
             default -> passOn(peer, message, nowMillis);
         }
+        return true;
     }
 
     private void passOn(QuorumPeer peer, Message message, long nowMillis) {

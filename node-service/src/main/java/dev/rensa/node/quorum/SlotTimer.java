@@ -71,8 +71,9 @@ final class SlotTimer {
         busySinceMillis = OptionalLong.empty();
     }
 
-    boolean mayProposeNewBlock() {
-        return now.getAsLong() - lastBlockMillis >= spacingMillis;
+    /** What remains of the spacing; 0 if a new block may be proposed. */
+    long millisUntilNewBlock() {
+        return Math.max(0, lastBlockMillis + spacingMillis - now.getAsLong());
     }
 
     boolean mayProposeAgain() {

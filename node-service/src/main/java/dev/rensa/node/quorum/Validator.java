@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /**
  * Decides when this validator proposes a block and which votes it casts (docs/protocol.md §11). {@link #step} performs
- * all actions that the current state permits. Call it after every change and every few milliseconds. Writer thread
+ * all actions that the current state permits. Call it after every change and at each tick. Writer thread
  * only.
  */
 final class Validator {
@@ -85,6 +85,10 @@ final class Validator {
 
     Candidates candidates() {
         return candidates;
+    }
+
+    long millisUntilNewBlock() {
+        return timer.millisUntilNewBlock();
     }
 
     /** Whether this node is one of the present validators. */
@@ -280,7 +284,7 @@ final class Validator {
         }
         // A validator that skips this slot has work that this node does not know of.
         boolean isWanted = node.hasWork() || slots().at(slots().current()).count(VoteKind.SKIP) > 0;
-        boolean isTime = (timer.mayProposeNewBlock() && isWanted) || timer.isHeartbeatDue();
+        boolean isTime = (timer.millisUntilNewBlock() == 0 && isWanted) || timer.isHeartbeatDue();
         Optional<Block> block = isTime ? node.draft(slots().current()) : Optional.empty();
         block.ifPresent(drafted -> proposed(drafted, self));
         return block.map(Block::hash);

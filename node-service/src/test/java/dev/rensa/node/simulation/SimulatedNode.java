@@ -599,6 +599,7 @@ final class SimulatedNode implements NodeListener {
 
     @Override
     public void chainChanged(ChainChange change, Optional<NodeKey> from) {
+        quorum.filter(_ -> from.isPresent()).ifPresent(it -> it.pacemaker().blockArrived());
         for (Block block : change.disconnected()) {
             if (!told.removeLast().equals(block.hash())) {
                 throw new AssertionError(this + " disconnects what is not its tip: " + block);
@@ -625,6 +626,7 @@ final class SimulatedNode implements NodeListener {
     @Override
     public void admitted(Transaction transaction, boolean pending) {
         world.observer().admitted(this, transaction);
+        quorum.filter(_ -> pending).ifPresent(it -> it.pacemaker().workArrived());
     }
 
     @Override

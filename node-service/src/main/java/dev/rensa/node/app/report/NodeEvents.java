@@ -10,6 +10,7 @@ import dev.rensa.node.peer.link.PeerInfo;
 import dev.rensa.node.peer.link.PeerLink;
 import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.node.peer.message.PeerAddress;
+import dev.rensa.node.quorum.Pacemaker;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.api.NodeEvent;
 import dev.rensa.protocol.block.Block;
@@ -44,6 +45,7 @@ public final class NodeEvents implements NodeListener {
     private final NodeCounters counters;
     private final InstantSource clock;
     private volatile BiConsumer<PeerInfo, List<PeerAddress>> addressBook = (from, addresses) -> {};
+    private volatile Optional<Pacemaker> pacemaker = Optional.empty();
 
     public NodeEvents(ChainView chain, EventStream stream, NodeCounters counters, InstantSource clock) {
         this.chain = chain;
@@ -56,6 +58,11 @@ public final class NodeEvents implements NodeListener {
     /** Sets the receiver of addresses from peers. Until then they are dropped. */
     public void whenAddressesLearned(BiConsumer<PeerInfo, List<PeerAddress>> newAddressBook) {
         addressBook = newAddressBook;
+    }
+
+    /** Tells the consensus of a quorum network of pending transactions and of peers' blocks from now on. */
+    public void drive(Pacemaker ofConsensus) {
+        pacemaker = Optional.of(ofConsensus);
     }
 
     /** The reporter for the events of quorum consensus. */
@@ -71,11 +78,13 @@ public final class NodeEvents implements NodeListener {
             publishReorganisation(change);
         }
         change.connected().forEach(block -> publishBlock(block, from));
+        pacemaker.filter(_ -> from.isPresent()).ifPresent(Pacemaker::blockArrived);
     }
 
     @Override
     public void admitted(Transaction transaction, boolean pending) {
         publish(transaction, pending ? "pending" : "queued", null, null);
+        pacemaker.filter(_ -> pending).ifPresent(Pacemaker::workArrived);
     }
 
     @Override
