@@ -34,9 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionRelay {
 
-    /**
-     * How long announcements are batched. The delay is unnoticeable and cuts the messages to a hundredth under load.
-     */
+    /** How long announcements are batched, which cuts the messages to a hundredth under load. */
     static final long COALESCE_MILLIS = 15;
 
     /** The pause between announcements to a peer with a backlog or a full link. It allows 20,000 ids per second. */
@@ -62,6 +60,7 @@ public final class TransactionRelay {
     private final Offers offers;
     private final RecentTransactions young;
 
+    private long flushedMillis;
     private boolean flushing;
     private boolean sweeping;
 
@@ -136,10 +135,12 @@ public final class TransactionRelay {
      */
     public void submit(List<Transaction> transactions, Consumer<List<Admission>> whenDone) {
         intake.offer(transactions, admissions -> {
+            // No other node can tell the leader of these, so they wait only for the rest of the last batch's pause.
+            long delayMillis = Math.clamp(flushedMillis + COALESCE_MILLIS - clock.millis(), 0, COALESCE_MILLIS);
             for (int i = 0; i < admissions.size(); i++) {
                 if (admissions.get(i) instanceof Admission.Pending || admissions.get(i) instanceof Admission.Queued) {
                     requests.settled(transactions.get(i).id().prefix());
-                    announceToAll(transactions.get(i));
+                    announceToAll(transactions.get(i), delayMillis);
                 }
             }
             whenDone.accept(admissions);
@@ -206,9 +207,7 @@ public final class TransactionRelay {
         askMore(link.key());
     }
 
-    /**
-     * Transactions that came with a block: the peer has them, but until the block is connected they are still wanted.
-     */
+    /** Transactions that came with a block: the peer has them, but they are wanted until it is connected. */
     void arrivedWithBlock(NodeKey from, List<Transaction> transactions) {
         RelayPeer peer = peers.get(from);
         for (Transaction transaction : transactions) {
@@ -260,7 +259,7 @@ public final class TransactionRelay {
                 if (mempool.contains(transaction.id())) {
                     peers.values()
                             .forEach(peer -> peer.abandoned(transaction.id().prefix()));
-                    announceToAll(transaction);
+                    announceToAll(transaction, COALESCE_MILLIS);
                 }
             }
         }
@@ -271,7 +270,7 @@ public final class TransactionRelay {
         return new ReceivedTransactions.Listener() {
             @Override
             public void taken(Transaction transaction) {
-                announceToAll(transaction);
+                announceToAll(transaction, COALESCE_MILLIS);
             }
 
             @Override
@@ -293,7 +292,7 @@ public final class TransactionRelay {
         }
     }
 
-    private void announceToAll(Transaction transaction) {
+    private void announceToAll(Transaction transaction, long delayMillis) {
         long id = transaction.id().prefix();
         if (offers.wasDropped(transaction)) {
             peers.values().forEach(peer -> peer.abandoned(id));
@@ -305,7 +304,7 @@ public final class TransactionRelay {
                 peer.announce(id);
             }
         }
-        flushIn(COALESCE_MILLIS);
+        flushIn(delayMillis);
     }
 
     /** Applies a change to the links, and starts or stops announcing on those that it affects. */
@@ -333,6 +332,7 @@ public final class TransactionRelay {
 
     private void flush() {
         flushing = false;
+        flushedMillis = clock.millis();
         List<RelayPeer> shuffled = new ArrayList<>(peers.values());
         // The first peer to get an announcement requests first. Rotating the order spreads the load.
         Collections.shuffle(shuffled, random);
