@@ -16,6 +16,11 @@ final class Attendance {
         heard.merge(validator, slot, Math::max);
     }
 
+    /** The last connection to a validator has closed, as when its process ends. */
+    void left(PublicKey validator) {
+        heard.put(validator, Long.MIN_VALUE);
+    }
+
     /**
      * Whether all others have led a slot since this validator was last active. A validator that was never active gets
      * one turn.

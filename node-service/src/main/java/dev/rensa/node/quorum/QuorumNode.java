@@ -289,6 +289,9 @@ public final class QuorumNode implements PeerEvents, ValidatorHost {
     public void disconnected(PeerLink link, Rejection rejection) {
         proposals.disconnected(link);
         peers.remove(link).ifPresent(peer -> node.disconnected(peer.certified(), rejection));
+        if (!peers.isConnected(link.key().key())) {
+            validator.lost(link.key().key());
+        }
     }
 
     @Override

@@ -145,7 +145,15 @@ final class Validator {
                 permit.answered(validator, position);
             }
             isBehind |= position.slot() > slots().current();
-            tally.attendance().heard(validator, slots().current());
+            // A validator that is catching up answers, but it cannot lead yet.
+            tally.attendance().heard(validator, Math.min(position.slot(), slots().current()));
+        }
+    }
+
+    /** Stops waiting for a validator's proposals until it is active again. */
+    void lost(PublicKey validator) {
+        if (validators().contains(validator)) {
+            tally.attendance().left(validator);
         }
     }
 

@@ -473,8 +473,8 @@ final class SimulatedNode implements NodeListener {
     /** What is done beside the writer takes a while, in which everything else goes on; what comes first ends first. */
     private <T> void work(Supplier<T> work, Consumer<T> whenDone) {
         int thisLife = life;
-        workedUntilMillis =
-                Math.max(workedUntilMillis, world.schedule().nowMillis() + workTime.nextLong(MAX_WORK_MILLIS));
+        long maxMillis = Math.min(MAX_WORK_MILLIS, world.maxBackgroundMillis());
+        workedUntilMillis = Math.max(workedUntilMillis, world.schedule().nowMillis() + workTime.nextLong(maxMillis));
         long delay = workedUntilMillis - world.schedule().nowMillis();
         world.schedule().after(delay, () -> {
             if (up && life == thisLife) {

@@ -1,0 +1,106 @@
+package dev.rensa.node.simulation;
+
+import static dev.rensa.protocol.quorum.VoteKind.SKIP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rensa.node.quorum.ConsensusMessages;
+import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.protocol.crypto.PrivateKey;
+import dev.rensa.protocol.money.Amount;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A payment waits for the spacing and for messages, and for nothing else. All times are simulated. */
+class PacingTest {
+
+    private static final long SPACING_MILLIS = 1_000;
+
+    /** Enough for the messages and the two checks of a block, but not for batched announcements or a tick. */
+    private static final long ROUND_MILLIS = 14;
+
+    @Test
+    void shouldProposeAtOnceWhenTheSpacingHasPassed() {
+        World world = fourValidators();
+
+        for (int turn = 0; turn < 8; turn++) {
+            world.runFor(SPACING_MILLIS + 7);
+
+            assertThat(millisUntilFinal(world)).isLessThanOrEqualTo(ROUND_MILLIS);
+        }
+    }
+
+    @Test
+    void shouldProposeAtTheEndOfTheSpacing() {
+        World world = fourValidators();
+        millisUntilFinal(world);
+        SimulatedNode node = world.nodes().getFirst();
+
+        for (int turn = 0; turn < 8; turn++) {
+            long height = node.height();
+            world.runFor(SPACING_MILLIS - ROUND_MILLIS);
+            assertThat(node.height()).isEqualTo(height);
+
+            // Some of these miss the block, and are already waiting when the next spacing begins.
+            for (int millis = 0; millis < 2 * ROUND_MILLIS && node.height() == height; millis++) {
+                pay(world);
+                world.runFor(1);
+            }
+            assertThat(node.height()).isEqualTo(height + 1);
+        }
+    }
+
+    @Test
+    void shouldNotWaitForALeaderWhoseConnectionHasClosed() {
+        World world = fourValidators();
+        millisUntilFinal(world);
+
+        world.nodes().getLast().kill();
+
+        for (int turn = 0; turn < 8; turn++) {
+            assertThat(millisUntilFinal(world)).isLessThanOrEqualTo(SPACING_MILLIS + ROUND_MILLIS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWaitForAReturningLeaderOnlyWhenItHasCaughtUp(boolean hasCaughtUp) {
+        LoneValidator scene = new LoneValidator();
+        for (int skipped = 0; skipped < 8; skipped++) {
+            scene.decide(scene.node.slot(), SKIP, BlockHash.ZERO);
+        }
+        long slot = scene.node.slot();
+
+        scene.tell(scene.leader(), ConsensusMessages.answer(0, hasCaughtUp ? slot : 1));
+        scene.world.submit(scene.node, scene.peer.payment(scene.node, Amount.ofMon(1)));
+        scene.world.runFor(SPACING_MILLIS);
+
+        assertThat(scene.hasVoted(slot, SKIP, BlockHash.ZERO)).isEqualTo(!hasCaughtUp);
+    }
+
+    private static World fourValidators() {
+        World world = World.ofValidators(1, 4).backgroundTakes(1);
+        world.network().mesh().latency(1, 1).start();
+        world.addNodes(4).runFor(5_000);
+        return world;
+    }
+
+    /** Pays at the first node. */
+    private static void pay(World world) {
+        SimulatedNode node = world.nodes().getFirst();
+        PrivateKey payer = Money.account(0);
+        long nonce = node.nextNonceOf(payer.publicKey());
+        world.submit(node, world.money().sign(payer, nonce, Money.account(1).publicKey(), 1, 10, 0));
+    }
+
+    private static long millisUntilFinal(World world) {
+        SimulatedNode node = world.nodes().getFirst();
+        long height = node.height();
+        pay(world);
+        long millis = 0;
+        for (; node.height() == height && millis < 10 * SPACING_MILLIS; millis++) {
+            world.runFor(1);
+        }
+        return millis;
+    }
+}
