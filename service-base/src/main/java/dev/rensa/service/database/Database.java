@@ -139,6 +139,22 @@ public class Database {
         }
     }
 
+    /**
+     * Like {@link #snapshot}, but all queries that the call makes on this thread see that snapshot. Inside
+     * {@link #inTransaction} it joins that transaction.
+     */
+    public <T> T inSnapshot(Call<T> call) {
+        if (!enclosing.isBound()) {
+            return snapshot(sql ->
+                    ScopedValue.where(enclosing, new Enclosing(sql, List.of())).call(() -> call.with(sql)));
+        }
+        try {
+            return call.with(enclosing.get().sql());
+        } catch (SQLException e) {
+            throw readFailed(e);
+        }
+    }
+
     public <T> List<T> query(String statement, Sql.RowMapper<T> mapper, @Nullable Object... parameters) {
         try {
             if (enclosing.isBound()) {

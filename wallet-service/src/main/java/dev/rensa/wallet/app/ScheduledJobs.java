@@ -1,5 +1,6 @@
 package dev.rensa.wallet.app;
 
+import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
@@ -26,6 +27,7 @@ class ScheduledJobs {
     private final BlockListener listener;
     private final AccountSearch accountSearch;
     private final Bookkeeper bookkeeper;
+    private final HistoryPacker packer;
     private final KeyRing ring;
     private final Vault vault;
     private final Dispatcher dispatcher;
@@ -37,8 +39,7 @@ class ScheduledJobs {
             BlockListener listener,
             AccountSearch accountSearch,
             Bookkeeper bookkeeper,
-            KeyRing ring,
-            Vault vault,
+            HistoryPacker packer, KeyRing ring, Vault vault,
             Dispatcher dispatcher) {
         this.pool = pool;
         this.nodes = nodes;
@@ -46,7 +47,8 @@ class ScheduledJobs {
         this.listener = listener;
         this.accountSearch = accountSearch;
         this.bookkeeper = bookkeeper;
-        this.ring = ring;
+        this.packer = packer;
+ this.ring = ring;
         this.vault = vault;
         this.dispatcher = dispatcher;
     }
@@ -101,6 +103,11 @@ class ScheduledJobs {
     @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void keepBooks() {
         bookkeeper.round();
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void packHistory() {
+        packer.round();
     }
 
     /** Delivers events to webhooks. */

@@ -143,6 +143,23 @@ public interface WalletConfig {
         List<@DurationMin(message = "must not be negative") Duration> retries();
     }
 
+    Packing packing();
+
+    /** Compression of old payments. */
+    interface Packing {
+
+        /**
+         * Whether old payments are packed; false unpacks them, as a rollback needs. The database remembers it. It is
+         * true for a new database, and false for one that an older version has used.
+         */
+        Optional<Boolean> enabled();
+
+        /** Time for which a payment is final before it is packed. At least three leases count. */
+        @WithDefault("1h")
+        @DurationMin(seconds = 1)
+        Duration after();
+    }
+
     Faucet faucet();
 
     /** The development network's faucet. */

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.app;
 
+import java.util.Collections;
+import java.time.Duration;
+import dev.rensa.wallet.store.packed.PackingSwitch;
+import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -98,12 +102,28 @@ class WalletWiring {
             PatientMigration.run(
                     postgresqlSchema.get(),
                     postgresql.get(),
-                    schema -> WalletDatabase.migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
+                    schema -> migrate(schema, "rensa.wallet.postgresql.url to an empty database"));
             return new WalletDatabase(PoolerCheck.install(postgresql.get()));
         }
         directory.lock();
-        WalletDatabase.migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
+        migrate(sqliteSchema, "rensa.wallet.data-dir to a fresh directory");
         return new WalletDatabase(sqlite);
+    }
+
+    private void migrate(Flyway schema, String fresh) {
+        WalletDatabase.migrate(schema, fresh);
+        config.packing().enabled().ifPresent(enabled -> PackingSwitch.set(schema.getConfiguration().getDataSource(), enabled));
+    }
+
+    /**
+     * A replica looks for an idempotency key and then inserts it, within its lease. No payment with that key may be made
+     * and packed in between, because only unpacked keys are unique.
+     */
+    @Produces
+    @Singleton
+    HistoryPacker historyPacker(WalletDatabase database) {
+        Duration age = Collections.max(List.of(config.packing().after(), config.lease().multipliedBy(3)));
+        return new HistoryPacker(database, age, clock);
     }
 
     @Produces

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.service.database.Dialect;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.FollowedBlock;
@@ -42,7 +44,8 @@ final class FormerChain {
     private FormerChain() {}
 
     /** The network was reset: all that ended before belongs to its former chain. */
-    static void leave(Sql sql, BlockHash network) throws SQLException {
+    static void leave(Sql sql, Dialect dialect, BlockHash network) throws SQLException {
+        new Segments(sql, dialect).unpackNetwork(network.toHex());
         for (String step : LEAVE) {
             sql.update(step, network.toHex());
         }
@@ -52,7 +55,7 @@ final class FormerChain {
      * Moves payments in newly connected blocks back to the current chain, for example when a lost chain returns. They
      * regain their idempotency keys, even if the keys were reused meanwhile.
      */
-    static void rejoin(Sql sql, BlockHash network, List<FollowedBlock> connected) throws SQLException {
+    static void rejoin(Sql sql, Dialect dialect, BlockHash network, List<FollowedBlock> connected) throws SQLException {
         String returned =
                 "network = ? AND chain < 0 AND state = 'final' AND block IN " + Sql.placeholders(connected.size());
         List<Object> parameters = List.of(network.toHex(), FollowedBlockRows.hashes(connected));
@@ -60,6 +63,8 @@ final class FormerChain {
                 || sql.number("SELECT 1 FROM transfer WHERE " + returned + " LIMIT 1", parameters) == 0) {
             return;
         }
+        // A packed transfer may have reused a key.
+        new Segments(sql, dialect).unpackNetwork(network.toHex());
         String payouts = "chain < 0 AND id IN (SELECT payout_id FROM payout_line WHERE transfer_id IN"
                 + " (SELECT id FROM transfer WHERE " + returned + "))";
         for (String step : List.of(

@@ -1,5 +1,10 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.service.database.Dialect;
+import dev.rensa.wallet.store.packed.PackedRow;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
@@ -24,13 +29,15 @@ final class IncomeWriter {
             "seq, network, payment_id, at, height, position, block, block_at, state, version, untimed");
 
     private final Sql sql;
+    private final Segments segments;
     private final BlockHash network;
     private final Income income;
 
     /** New payments at or below this height are final immediately. */
     private long deepEnough = -1;
 
-    IncomeWriter(Sql sql, BlockHash network, Income income) {
+    IncomeWriter(Sql sql, Dialect dialect, BlockHash network, Income income) {
+ this.segments = new Segments(sql, dialect);
         this.sql = sql;
         this.network = network;
         this.income = income;
@@ -38,16 +45,30 @@ final class IncomeWriter {
 
     /** Writes payments from newly connected blocks. */
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
-        step(
-                ReceivedState.ORPHANED,
+        if (hasPaymentsAbove(forkHeight)) {
+            segments.unpackAbove(PaymentKind.RECEIVED, network.toHex(), forkHeight);
+            step(ReceivedState.ORPHANED,
                 "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
                 List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
-        mine();
+}
+ mine();
         long finalHeight = FollowedBlockRows.tipHeight(forkHeight, connected) - income.confirmations() + 1;
         step(
                 ReceivedState.FINAL,
                 "network = ? AND state = 'mined' AND height <= ?",
                 List.of(network.toHex(), finalHeight));
+    }
+
+    /** One statement, so that a payment is seen also while it is packed or unpacked. */
+    private boolean hasPaymentsAbove(long height) throws SQLException {
+        return sql.number(
+                        "SELECT 1 WHERE (SELECT MAX(height) FROM received_payment WHERE network = ?) > ?"
+                                + " OR (SELECT MAX(place) FROM packed_received WHERE network = ?) >= ?",
+                        network.toHex(),
+                        height,
+                        PackedPayment.fingerprint(network.toHex()),
+                        PackedPayment.placeAbove(height))
+                == 1;
     }
 
     /** Writes payments from older blocks. Those that are already final cause no events. */
@@ -86,6 +107,9 @@ final class IncomeWriter {
                 announced.add(again);
             }
         }
+        if (!updated.isEmpty()) {
+            segments.unpack(PaymentKind.RECEIVED, updated.stream().map(payment -> payment.id().toHex()).toList());
+        }
         long now = income.atMillis();
         sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
         OperationRows.insertReceived(sql, inserted);
@@ -106,6 +130,7 @@ final class IncomeWriter {
 
     private Map<String, Known> known(List<ReceivedPayment> payments) throws SQLException {
         Map<String, Known> known = new HashMap<>();
+ List<String> ids = payments.stream().map(payment -> payment.id().toHex()).toList();
         sql.forEach(
                 "SELECT id, state, block, version FROM received_payment WHERE network = ? AND id IN "
                         + Sql.placeholders(payments.size()),
@@ -113,7 +138,13 @@ final class IncomeWriter {
                         row.getString(1),
                         new Known(ReceivedState.ofCode(row.getString(2)), row.getString(3), row.getInt(4))),
                 network.toHex(),
-                payments.stream().map(payment -> payment.id().toHex()).toList());
+                ids);
+        for (PackedPayment packed : segments.find(PaymentKind.RECEIVED, ids)) {
+            PackedRow row = packed.row();
+            if (row.text("network").equals(network.toHex())) {
+                known.put(packed.id(), new Known(ReceivedState.FINAL, row.text("block"), row.integer("version")));
+            }
+        }
         return known;
     }
 

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
@@ -59,9 +60,12 @@ public final class JdbcArchive implements Archive {
     /** The first version of the tables whose backups fit: later ones only added tables and optional columns. */
     private static final int OLDEST_VERSION = 44;
 
-    /** Tables that are local to one database, and the books, which follow from the blocks. */
+    /**
+     * Tables that are local to one database, the books, which follow from the blocks, and packed payments, which a backup
+     * has as ordinary rows.
+     */
     static final Set<String> LEFT_OUT = Set.of(
-            "vault", "replica", "lane", "flyway_schema_history", "book_progress", "book_block", "book", "book_entry");
+            "vault", "replica", "lane", "flyway_schema_history", "book_progress", "book_block", "book", "book_entry", "packing", "replica_format", "packed_segment", "packed_span", "packed_transfer", "packed_received");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
     private static final Set<String> JOINED = Set.of("api_key", "audit_entry");
@@ -144,14 +148,14 @@ public final class JdbcArchive implements Archive {
      * be lost silently. SQLite has only one writer.
      */
     private void lockTables(Sql sql) throws SQLException {
-        if (database.isShared()) {
-            sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
+        new Segments(sql, database.dialect()).lock();
+        if (database.isShared()) { sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
         }
     }
 
     private void requireEmpty(Sql sql) throws SQLException, BackupException {
         require(sql, "SELECT COUNT(*) FROM wallet WHERE id <> 'faucet'", "wallets");
-        require(sql, "SELECT COUNT(*) FROM transfer", "transfers");
+        require(sql, "SELECT 1 FROM transfer UNION ALL SELECT 1 FROM packed_transfer LIMIT 1", "transfers");
         require(sql, "SELECT COUNT(*) FROM approval", "approvals");
         require(sql, "SELECT COUNT(*) FROM contact", "entries in its address book");
         require(sql, "SELECT COUNT(*) FROM webhook", "webhooks");
@@ -176,6 +180,9 @@ public final class JdbcArchive implements Archive {
     private static void clear(Sql sql) throws SQLException {
         // The books then start again at block 0, for the restored accounts.
         sql.update("DELETE FROM book_progress");
+        for (String table : Segments.TABLES) {
+            sql.update("DELETE FROM " + table);
+        }
         for (String table : TABLES.reversed()) {
             if (!JOINED.contains(table)) {
                 sql.update("DELETE FROM " + table);
@@ -191,9 +198,10 @@ public final class JdbcArchive implements Archive {
                 (int) sql.number("SELECT COUNT(*) FROM transfer WHERE state IN ('signed', 'submitted', 'mined')"));
     }
 
-    private static void read(Sql sql, String table, Reader reader) throws SQLException {
+    private void read(Sql sql, String table, Reader reader) throws SQLException {
         List<String> columns = sql.columns(table);
         unchecked(() -> reader.table(table, columns));
+        new Segments(sql, database.dialect()).forEachRow(table, row -> unchecked(() -> reader.row(row.valuesOf(columns))));
         sql.forEach("SELECT " + String.join(", ", columns) + " FROM " + table, row -> {
             List<@Nullable Object> values = new ArrayList<>(columns.size());
             for (int i = 1; i <= columns.size(); i++) {

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
@@ -38,9 +39,8 @@ public final class JdbcLeaseStore implements LeaseStore {
         database.write(sql -> {
             sql.update(isShared() ? deleteExpired() : "DELETE FROM replica");
             sql.update(
-                    "INSERT INTO replica (id, lease_millis, expires_at) VALUES (?, ?, ? + "
-                            + database.dialect().nowMillis() + ")",
-                    replica.value(),
+                    "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (?, ?, ?, ? + "
+                            + database.dialect().nowMillis() + ")", PackingSwitch.REPLICA_FORMAT, replica.value(),
                     lease.toMillis(),
                     lease.toMillis());
         });

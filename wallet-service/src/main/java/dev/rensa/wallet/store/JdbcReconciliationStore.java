@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
@@ -98,11 +99,13 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     @Override
     public long nonceAfterFinal(BlockHash network, PublicKey sender) {
-        return database.number(
+        return database.inSnapshot(sql -> Math.max(
+                sql.number(
                 "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
                         + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
                 network.toHex(),
-                sender.toHex());
+                sender.toHex()),
+                packed(sql).last(network.toHex(), sender.toHex(), Long.MAX_VALUE).map(row -> row.number("nonce") + 1).orElse(0L)));
     }
 
     @Override
@@ -116,6 +119,22 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     @Override
     public List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions) {
+        return transactions.isEmpty() ? List.of() : database.inSnapshot(sql -> {
+            List<Transaction> unknown = new ArrayList<>();
+            for (Transaction transaction : withoutRows(network, transactions)) {
+                if (!packed(sql).has(network.toHex(), transaction)) {
+                    unknown.add(transaction);
+                }
+            }
+            return unknown;
+        });
+    }
+
+    private PackedTransfers packed(Sql sql) {
+        return new PackedTransfers(sql, database.dialect());
+    }
+
+    private List<Transaction> withoutRows(BlockHash network, List<Transaction> transactions) {
         Set<String> payers = new HashSet<>(among(
                 "SELECT public_key FROM account JOIN wallet_secret USING (wallet_id) WHERE public_key IN ",
                 List.of(),
@@ -179,10 +198,13 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     @Override
     public Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height) {
-        return Stream.of("transfer WHERE state = 'final'", "received_payment WHERE state <> 'orphaned'")
+        return database.inSnapshot(sql -> Stream.concat(
+                packed(sql).highestUpTo(network.toHex(), height).stream()
+                        .map(row -> new FollowedBlock(row.number("height"), BlockHash.fromHex(row.text("block")))),
+                Stream.of("transfer WHERE state = 'final'", "received_payment WHERE state <> 'orphaned'")
                 .flatMap(rows ->
-                        highest("SELECT height, block FROM " + rows + " AND chain = 0 AND", network, height).stream())
-                .max(Comparator.comparingLong(FollowedBlock::height));
+                        highest("SELECT height, block FROM " + rows + " AND chain = 0 AND", network, height).stream()))
+                .max(Comparator.comparingLong(FollowedBlock::height)));
     }
 
     private Optional<FollowedBlock> highest(String select, BlockHash network, long height) {

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.store;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.ArrayList;
+import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.transfer.PayoutStore;
@@ -17,7 +21,6 @@ import java.util.stream.Gatherers;
 @Singleton
 public final class JdbcTransferEnds implements TransferEnds {
 
-    private static final int IDS_PER_QUERY = 500;
 
     private final Database database;
     private final PayoutStore payouts;
@@ -31,17 +34,24 @@ public final class JdbcTransferEnds implements TransferEnds {
 
     @Override
     public Set<TransferId> endedAmong(Collection<TransferId> transfers) {
-        return transfers.stream()
-                .map(TransferId::value)
-                .gather(Gatherers.windowFixed(IDS_PER_QUERY))
-                .flatMap(ids -> database
-                        .query(
-                                "SELECT id FROM transfer WHERE id IN " + Sql.placeholders(ids.size())
-                                        + " AND state IN ('final', 'failed', 'replaced', 'expired')",
-                                row -> new TransferId(row.getString(1)),
-                                ids)
-                        .stream())
-                .collect(Collectors.toSet());
+        List<String> ids = transfers.stream().map(TransferId::value).toList();
+        return database.inSnapshot(sql -> {
+            Set<String> withoutRow = new HashSet<>(ids);
+            List<String> ended = new ArrayList<>();
+            for (List<String> chunk : Sql.chunks(ids)) {
+                sql.forEach(
+                        "SELECT id, state FROM transfer WHERE id IN " + Sql.placeholders(chunk.size()),
+                        row -> {
+                            withoutRow.remove(row.getString(1));
+                            if (!TransferState.ofCode(row.getString(2)).isOpen()) {
+                                ended.add(row.getString(1));
+                            }
+                        },
+                        chunk);
+            }
+            ended.addAll(new PackedTransfers(sql, database.dialect()).among(withoutRow));
+            return ended.stream().map(TransferId::new).collect(Collectors.toSet());
+        });
     }
 
     @Override

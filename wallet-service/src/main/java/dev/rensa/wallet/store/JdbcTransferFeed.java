@@ -1,5 +1,11 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.transfer.TransferId;
+import java.util.function.BiPredicate;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PackedEvents;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
@@ -109,16 +115,23 @@ public final class JdbcTransferFeed implements TransferFeed {
 
     @Override
     public long timeOf(long sequence) {
-        return database.number(
+        return database.inSnapshot(sql -> {
+            long at = sql.number(
                 "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
                         + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
                 sequence,
                 sequence,
                 sequence);
+            return at != 0 ? at : packed(sql, sequence - 1, sequence, null, (_, _) -> true, 1).stream().mapToLong(Notice::atMillis).sum();
+        });
     }
 
     @Override
     public Page after(long sequence, Filter filter, int limit) {
+        return database.inSnapshot(sql -> after(sql, sequence, filter, limit));
+    }
+
+    private Page after(Sql sql, long sequence, Filter filter, int limit) throws SQLException {
         long upTo = Math.min(last(), sequence + MAX_SPAN);
         if (upTo <= sequence) {
             return new Page(List.of(), sequence);
@@ -126,7 +139,8 @@ public final class JdbcTransferFeed implements TransferFeed {
         List<Notice> notices = Stream.<List<? extends Notice>>of(
                         transfers(sequence, upTo, filter, limit),
                         received(sequence, upTo, filter, limit),
-                        divergences(sequence, upTo, filter, limit))
+                        packed(sql, sequence, upTo, filter.transfer(), (payment, state) -> wants(filter, payment, state), limit),
+divergences(sequence, upTo, filter, limit))
                 .<Notice>flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Notice::sequence))
                 .limit(limit)
@@ -144,7 +158,7 @@ public final class JdbcTransferFeed implements TransferFeed {
         if (filter.transfer() != null) {
             conditions.is("transfer_id", filter.transfer().value());
         }
-        return query(SELECT, above, upTo, conditions, limit, JdbcTransferFeed::read);
+        return query(SELECT, above, upTo, conditions, limit, row -> read(Row.of(row)));
     }
 
     private List<ReceivedNotice> received(long above, long upTo, Filter filter, int limit) {
@@ -162,8 +176,37 @@ public final class JdbcTransferFeed implements TransferFeed {
                 upTo,
                 conditions,
                 limit,
-                row -> new ReceivedNotice(
-                        row.getLong("seq"), row.getLong("at"), ReceivedRows.read(row), receivedName(row)));
+                row -> readReceived(Row.of(row)));
+    }
+
+    private List<Notice> packed(
+            Sql sql, long above, long upTo, @Nullable TransferId transfer, BiPredicate<PackedPayment, String> wanted, int limit)
+            throws SQLException {
+        PackedEvents events = new PackedEvents(sql, database.dialect());
+        List<Notice> notices = new ArrayList<>();
+        for (PackedEvents.Event event : events.between(above, upTo, transfer == null ? null : transfer.value(), wanted, limit)) {
+            Row row = events.selected(event);
+            notices.add(event.payment().kind() == PaymentKind.TRANSFER ? read(row) : readReceived(row));
+        }
+        return notices;
+    }
+
+    /** What {@link Conditions} asks of the other events. */
+    private static boolean wants(Filter filter, PackedPayment payment, String state) {
+        boolean ofAssets = !payment.operations().isEmpty();
+        if (filter.wallet() != null && !filter.wallet().value().equals(payment.row().text("wallet_id"))) {
+            return false;
+        }
+        if (filter.types().isEmpty()) {
+            return !ofAssets || filter.transfer() != null;
+        }
+        return filter.types().contains(payment.kind() == PaymentKind.TRANSFER
+                ? NoticeType.of(TransferState.ofCode(state), ofAssets)
+                : NoticeType.of(ReceivedState.ofCode(state), ofAssets));
+    }
+
+    private static ReceivedNotice readReceived(Row row) throws SQLException {
+        return new ReceivedNotice(row.number("seq"), row.number("at"), ReceivedRows.of(row), receivedName(row));
     }
 
     /** Only a filter that names their types gets them, so that clients get no kind of event that they do not know. */
@@ -187,40 +230,40 @@ public final class JdbcTransferFeed implements TransferFeed {
      * The id of an event: its subject, the new state, and how often the subject was in that state before. None of these
      * depends on when the wallet noticed it. An event of a version whose ids contain the time keeps its id.
      */
-    private static String name(ResultSet row, String id, String subject, long repeats) throws SQLException {
-        return row.getInt("untimed") == 0
-                ? id + "-" + row.getInt("version") + "-" + row.getLong("at")
-                : subject + "-" + row.getString("state") + "-" + repeats;
+    private static String name(Row row, String id, String subject, long repeats) throws SQLException {
+        return row.integer("untimed") == 0
+                ? id + "-" + row.integer("version") + "-" + row.number("at")
+                : subject + "-" + row.text("state") + "-" + repeats;
     }
 
     /**
      * Earlier final events are derived from the version, because counting them would need an index of all events. Each
      * undoing takes two steps, {@code orphaned} and {@code mined}. Every other step after the first one is a final one.
      */
-    private static String receivedName(ResultSet row) throws SQLException {
-        long undone = row.getLong("undone");
-        long repeats = ReceivedState.ofCode(row.getString("state")) == ReceivedState.FINAL
-                ? row.getInt("version") - FIRST_FINAL_VERSION - 2 * undone
+    private static String receivedName(Row row) throws SQLException {
+        long undone = row.number("undone");
+        long repeats = ReceivedState.ofCode(row.text("state")) == ReceivedState.FINAL
+                ? row.integer("version") - FIRST_FINAL_VERSION - 2 * undone
                 : undone;
-        return name(row, row.getString("id"), row.getString("id"), repeats);
+        return name(row, row.text("id"), row.text("id"), repeats);
     }
 
     /** The subject is the request, because a request that was forgotten and repeated has a new transfer id. */
-    private static String transferName(ResultSet row) throws SQLException {
-        String id = row.getString("transfer_id");
-        String mark = row.getString("mark");
+    private static String transferName(Row row) throws SQLException {
+        String id = row.text("transfer_id");
+        String mark = row.optionalText("mark");
         String subject = id;
         if (mark != null) {
             String request = String.join(
                     "\n",
-                    row.getString("network"),
-                    Long.toString(row.getLong("resets")),
+                    row.text("network"),
+                    Long.toString(row.number("resets")),
                     mark,
-                    row.getString("request_hash"));
+                    row.text("request_hash"));
             byte[] hash = Sha256.taggedHash(SUBJECT_TAG, request.getBytes(StandardCharsets.UTF_8));
             subject = HexFormat.of().formatHex(hash, 0, SUBJECT_BYTES);
         }
-        return name(row, id, subject, row.getLong("repeats"));
+        return name(row, id, subject, row.number("repeats"));
     }
 
     private <T> List<T> query(
@@ -282,23 +325,23 @@ public final class JdbcTransferFeed implements TransferFeed {
         }
     }
 
-    private static TransferNotice read(ResultSet row) throws SQLException {
+    private static TransferNotice read(Row row) throws SQLException {
         Order order = TransferRows.readOrder(row);
-        String mined = row.getString("mined");
+        String mined = row.optionalText("mined");
         Transaction paid = mined == null ? null : TransferRows.decode(mined);
         return new TransferNotice(
-                row.getLong("seq"),
+                row.number("seq"),
                 TransferRows.readEvent(row),
-                BlockHash.fromHex(row.getString("network")),
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
-                PublicKey.fromHex(row.getString("sender")),
-                row.getString("kind"),
+                BlockHash.fromHex(row.text("network")),
+                new WalletId(row.text("wallet_id")),
+                row.integer("account_index"),
+                PublicKey.fromHex(row.text("sender")),
+                row.text("kind"),
                 paid instanceof AssetTransaction it && !it.operations().isEmpty()
                         ? order.withPlan(it.operations())
                         : order,
-                row.getString("named"),
+                row.optionalText("named"),
                 transferName(row),
-                paid == null ? List.of() : AssetColumns.obstacles(row.getString("obstacles")));
+                paid == null ? List.of() : AssetColumns.obstacles(row.optionalText("obstacles")));
     }
 }

@@ -1,5 +1,11 @@
 package dev.rensa.wallet.store;
 
+import java.util.Objects;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import dev.rensa.wallet.store.packed.PackedTransfers;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -80,11 +86,11 @@ public final class JdbcTransferStore implements TransferStore {
         database.fence().write(replica, sql -> {
             FollowedBlockRows.replace(sql, network, forkHeight, connected, bestWork);
             TransitionWriter.write(sql, database.dialect(), transitions);
-            new IncomeWriter(sql, network, income).write(forkHeight, connected);
+            new IncomeWriter(sql, database.dialect(), network, income).write(forkHeight, connected);
             if (forkHeight == CHAIN_RESET) {
-                FormerChain.leave(sql, network);
+                FormerChain.leave(sql, database.dialect(), network);
             }
-            FormerChain.rejoin(sql, network, connected);
+            FormerChain.rejoin(sql, database.dialect(), network, connected);
             JdbcReconciliationStore.write(sql, network, findings);
         });
     }
@@ -92,16 +98,30 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public void recordFound(
             ReplicaId replica, BlockHash network, Income found, long tipHeight, SearchProgress progress) {
-        database.fence().write(replica, sql -> new IncomeWriter(sql, network, found).writeFound(tipHeight, progress));
+        database.fence().write(replica, sql -> new IncomeWriter(sql, database.dialect(), network, found).writeFound(tipHeight, progress));
     }
 
     @Override
     public Optional<Transfer> find(TransferId id) {
+        return unpacked(id).or(() -> database.inSnapshot(sql -> {
+            Optional<PackedPayment> packed = packed(sql).find(id.value());
+            return packed.isPresent() ? Optional.of(TransferRows.of(packed.get().selected())) : unpacked(id);
+        }));
+    }
+
+    private Optional<Transfer> unpacked(TransferId id) {
         return withFormer(" WHERE id = ?", id.value()).stream().findFirst();
     }
 
     @Override
     public List<Transfer> findByIdempotencyKeys(BlockHash network, WalletId wallet, List<String> keys) {
+        return database.inSnapshot(sql -> Stream.concat(
+                        unpacked(network, wallet, keys).stream(),
+                        TransferRows.of(packed(sql).byKeys(network.toHex(), wallet.value(), keys)).stream())
+                .toList());
+    }
+
+    private List<Transfer> unpacked(BlockHash network, WalletId wallet, List<String> keys) {
         if (database.dialect() == Dialect.POSTGRESQL) {
             return database.query(
                     BY_KEYS_IN_POSTGRESQL,
@@ -179,22 +199,35 @@ public final class JdbcTransferStore implements TransferStore {
     public Optional<Transfer> lastFinal(BlockHash network, PublicKey sender, long belowNonce) {
         String condition = " WHERE network = ? AND sender = ? AND state = 'final' AND chain = 0 AND nonce < ?"
                 + " ORDER BY nonce DESC LIMIT 1";
-        return withFormer(condition, network.toHex(), sender.toHex(), belowNonce).stream()
-                .findFirst();
+        return database.inSnapshot(sql -> Stream.concat(
+                        withFormer(condition, network.toHex(), sender.toHex(), belowNonce).stream(),
+                        TransferRows.of(packed(sql).last(network.toHex(), sender.toHex(), belowNonce).stream().toList()).stream())
+                .max(Comparator.comparing(transfer -> Objects.requireNonNull(transfer.nonce()))));
     }
 
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
-        return withFormer(" WHERE network = ? AND state = 'final' AND height > ? ORDER BY id", network.toHex(), height);
+        return database.inSnapshot(sql -> Stream.concat(
+                        withFormer(" WHERE network = ? AND state = 'final' AND height > ?", network.toHex(), height).stream(),
+                        TransferRows.of(packed(sql).above(network.toHex(), height)).stream())
+                .sorted(Comparator.comparing(Transfer::id))
+                .toList());
     }
 
     @Override
     public List<TransferEvent> history(TransferId id) {
-        return database.query(
-                "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?"
-                        + " ORDER BY version",
-                TransferRows::readEvent,
+        return database.inSnapshot(sql -> {
+            List<TransferEvent> events = sql.query(
+                "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?",
+                row -> TransferRows.readEvent(Row.of(row)),
                 id.value());
+            if (events.isEmpty()) {
+                for (Row row : packed(sql).find(id.value()).map(PackedPayment::events).orElse(List.of())) {
+                    events.add(TransferRows.readEvent(row));
+                }
+            }
+            return events.stream().sorted(Comparator.comparingInt(TransferEvent::version)).toList();
+        });
     }
 
     @Override
@@ -212,6 +245,10 @@ public final class JdbcTransferStore implements TransferStore {
                         row -> new BigInteger(row.getString(1)),
                         network.toHex())
                 .orElse(BigInteger.ZERO);
+    }
+
+    private PackedTransfers packed(Sql sql) {
+        return new PackedTransfers(sql, database.dialect());
     }
 
     private List<Transfer> select(String condition, Object... parameters) {

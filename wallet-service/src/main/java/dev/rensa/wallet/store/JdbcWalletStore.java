@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
@@ -164,7 +165,7 @@ public final class JdbcWalletStore implements WalletStore {
     }
 
     /** An account belongs to one wallet: to the one that can pay from it, and not to the one that watched it. */
-    private static void takeOver(Sql sql, Account account) throws SQLException {
+    private void takeOver(Sql sql, Account account) throws SQLException {
         String key = account.key().toHex();
         Optional<String> watcher = sql.first(
                 "SELECT wallet_id FROM account WHERE public_key = ?"
@@ -175,8 +176,8 @@ public final class JdbcWalletStore implements WalletStore {
             return;
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
-        sql.update(
-                "UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
+        new Segments(sql, database.dialect()).unpackReceivedBy(key);
+        sql.update("UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
                 account.wallet().value(),
                 account.index(),
                 key);

@@ -1,5 +1,6 @@
 package dev.rensa.wallet.store;
 
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -76,25 +77,29 @@ final class ReceivedRows {
 
     /** Reads {@link #SELECTED}. */
     static ReceivedPayment read(ResultSet row) throws SQLException {
-        String sender = row.getString("sender");
-        String operations = row.getString("operations");
+        return of(Row.of(row));
+    }
+
+    static ReceivedPayment of(Row row) throws SQLException {
+        String sender = row.optionalText("sender");
+        String operations = row.optionalText("operations");
         return new ReceivedPayment(
-                BlockHash.fromHex(row.getString("network")),
-                Hash.fromHex(row.getString("id")),
-                ReceivedPayment.Kind.ofCode(row.getString("kind")),
-                new WalletId(row.getString("wallet_id")),
-                row.getInt("account_index"),
-                PublicKey.fromHex(row.getString("recipient")),
+                BlockHash.fromHex(row.text("network")),
+                Hash.fromHex(row.text("id")),
+                ReceivedPayment.Kind.ofCode(row.text("kind")),
+                new WalletId(row.text("wallet_id")),
+                row.integer("account_index"),
+                PublicKey.fromHex(row.text("recipient")),
                 sender == null ? null : PublicKey.fromHex(sender),
-                Amount.ofMon(row.getLong("amount")),
-                row.getString("memo"),
-                row.getLong("height"),
-                row.getInt("position"),
-                BlockHash.fromHex(row.getString("block")),
-                row.getLong("block_at"),
-                ReceivedState.ofCode(row.getString("state")),
-                row.getInt("version"),
-                row.getInt("chain"),
+                Amount.ofMon(row.number("amount")),
+                row.text("memo"),
+                row.number("height"),
+                row.integer("position"),
+                BlockHash.fromHex(row.text("block")),
+                row.number("block_at"),
+                ReceivedState.ofCode(row.text("state")),
+                row.integer("version"),
+                row.integer("chain"),
                 operations == null ? null : AssetColumns.received(operations));
     }
 }

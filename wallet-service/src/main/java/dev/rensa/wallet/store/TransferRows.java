@@ -1,5 +1,8 @@
 package dev.rensa.wallet.store;
 
+import java.util.ArrayList;
+import dev.rensa.wallet.store.packed.PackedRow;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -146,64 +149,76 @@ final class TransferRows {
     }
 
     static Transfer read(ResultSet row) throws SQLException {
-        String raw = row.getString("raw");
-        String block = row.getString("block");
-        String mark = row.getString("mark");
-        String reasonCode = row.getString("reason_code");
+        return of(Row.of(row));
+    }
+
+    static List<Transfer> of(List<PackedRow> rows) throws SQLException {
+        List<Transfer> transfers = new ArrayList<>();
+        for (Row row : rows) {
+            transfers.add(of(row));
+        }
+        return transfers;
+    }
+
+    static Transfer of(Row row) throws SQLException {
+        String raw = row.optionalText("raw");
+        String block = row.optionalText("block");
+        String mark = row.optionalText("mark");
+        String reasonCode = row.optionalText("reason_code");
         return new Transfer(
-                new TransferId(row.getString("id")),
+                new TransferId(row.text("id")),
                 new Transfer.Payer(
-                        BlockHash.fromHex(row.getString("network")),
-                        new WalletId(row.getString("wallet_id")),
-                        row.getInt("account_index"),
-                        PublicKey.fromHex(row.getString("sender"))),
+                        BlockHash.fromHex(row.text("network")),
+                        new WalletId(row.text("wallet_id")),
+                        row.integer("account_index"),
+                        PublicKey.fromHex(row.text("sender"))),
                 new Transfer.Request(
-                        row.getString("kind"),
+                        row.text("kind"),
                         readOrder(row),
-                        row.getString("named"),
-                        row.getString("request_hash"),
+                        row.optionalText("named"),
+                        row.text("request_hash"),
                         mark == null ? null : Hash.fromHex(mark),
-                        row.getLong("created_at")),
+                        row.number("created_at")),
                 new Transfer.Status(
-                        TransferState.ofCode(row.getString("state")),
-                        row.getInt("version"),
-                        row.getLong("updated_at"),
-                        reasonCode == null ? null : new Transfer.Reason(reasonCode, row.getString("reason")),
-                        row.getInt("chain")),
+                        TransferState.ofCode(row.text("state")),
+                        row.integer("version"),
+                        row.number("updated_at"),
+                        reasonCode == null ? null : new Transfer.Reason(reasonCode, row.optionalText("reason")),
+                        row.integer("chain")),
                 new Transfer.Signing(
-                        Sql.nullableLong(row, "nonce"),
+                        row.optionalNumber("nonce"),
                         raw == null ? null : decode(raw),
                         List.of(),
-                        AssetColumns.obstacles(row.getString("obstacles"))),
-                block == null ? null : new FollowedBlock(row.getLong("height"), BlockHash.fromHex(block)));
+                        AssetColumns.obstacles(row.optionalText("obstacles"))),
+                block == null ? null : new FollowedBlock(row.number("height"), BlockHash.fromHex(block)));
     }
 
-    static TransferEvent readEvent(ResultSet row) throws SQLException {
+    static TransferEvent readEvent(Row row) throws SQLException {
         return new TransferEvent(
-                new TransferId(row.getString("transfer_id")),
-                row.getInt("version"),
-                row.getLong("at"),
-                TransferState.ofCode(row.getString("state")),
-                row.getString("actor"),
-                row.getString("cause"));
+                new TransferId(row.text("transfer_id")),
+                row.integer("version"),
+                row.number("at"),
+                TransferState.ofCode(row.text("state")),
+                row.text("actor"),
+                row.text("cause"));
     }
 
-    static Order readOrder(ResultSet row) throws SQLException {
-        String operations = row.getString("operations");
+    static Order readOrder(Row row) throws SQLException {
+        String operations = row.optionalText("operations");
         if (operations != null) {
             return Order.ofAssets(
-                    PublicKey.fromHex(row.getString("sender")),
+                    PublicKey.fromHex(row.text("sender")),
                     AssetColumns.order(operations),
-                    Amount.ofMon(row.getLong("fee")),
-                    row.getString("memo"));
+                    Amount.ofMon(row.number("fee")),
+                    row.text("memo"));
         }
         return new Order(
-                PublicKey.fromHex(row.getString("recipient")),
-                Amount.ofMon(row.getLong("amount")),
-                Amount.ofMon(row.getLong("fee")),
-                row.getLong("valid_until"),
-                row.getString("memo"),
+                PublicKey.fromHex(row.text("recipient")),
+                Amount.ofMon(row.number("amount")),
+                Amount.ofMon(row.number("fee")),
+                row.number("valid_until"),
+                row.text("memo"),
                 null,
-                row.getLong("expires_at"));
+                row.number("expires_at"));
     }
 }

@@ -1,5 +1,8 @@
 package dev.rensa.wallet.store;
 
+import java.util.stream.IntStream;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
 import dev.rensa.wallet.transfer.Transfer;
@@ -38,7 +41,7 @@ final class TransferUpdates {
         return List.of(change.after().state().isOpen() ? 1 : 0, change.firstVersion() - 1);
     }
 
-    static void write(Sql sql, List<Change> changes) throws SQLException {
+    static void write(Sql sql, Segments segments, List<Change> changes) throws SQLException {
         int written = 0;
         for (int start = 0; start < changes.size(); ) {
             int end = start + 1;
@@ -47,13 +50,13 @@ final class TransferUpdates {
                 end++;
             }
             if (end - start >= MIN_TOGETHER) {
-                writeEach(sql, changes.subList(written, start));
-                writeTogether(sql, changes.subList(start, end));
+                writeEach(sql, segments, changes.subList(written, start));
+                writeTogether(sql, segments, changes.subList(start, end));
                 written = end;
             }
             start = end;
         }
-        writeEach(sql, changes.subList(written, changes.size()));
+        writeEach(sql, segments, changes.subList(written, changes.size()));
     }
 
     private static boolean isSameStep(Change first, Change other) {
@@ -66,18 +69,40 @@ final class TransferUpdates {
                 && Objects.equals(one.minedIn(), two.minedIn());
     }
 
-    private static void writeTogether(Sql sql, List<Change> changes) throws SQLException {
+    private static void writeTogether(Sql sql, Segments segments, List<Change> changes) throws SQLException {
+        int changed = updateTogether(sql, changes);
+        if (changed < changes.size()) {
+ unpack(segments, changes);
+            changed += updateTogether(sql, changes);
+        }
+        requireCurrent(changed == changes.size());
+    }
+
+    private static void writeEach(Sql sql, Segments segments, List<Change> changes) throws SQLException {
+        List<Change> missed = updateEach(sql, changes);
+        if (!missed.isEmpty()) {
+ unpack(segments, missed);
+ requireCurrent(updateEach(sql, missed).isEmpty());
+}
+    }
+
+    /** A final transfer changes if the chain loses its block, and it may be packed by then. */
+    private static void unpack(Segments segments, List<Change> changes) throws SQLException {
+        segments.unpack(PaymentKind.TRANSFER, changes.stream().map(change -> change.after().id().value()).toList());
+    }
+
+    private static int updateTogether(Sql sql, List<Change> changes) throws SQLException {
         Change first = changes.getFirst();
         // A plan that was stored while the table was small would go on reading the whole table.
-        int changed = sql.updateWithFreshPlan(
+        return sql.updateWithFreshPlan(
                 UPDATE_MANY + Sql.placeholders(changes.size()),
                 TransferRows.progress(first.after()),
                 guard(first),
                 changes.stream().map(change -> change.after().id().value()).toList());
-        requireCurrent(changed == changes.size());
     }
 
-    private static void writeEach(Sql sql, List<Change> changes) throws SQLException {
+    /** Returns the changes that found no row. */
+    private static List<Change> updateEach(Sql sql, List<Change> changes) throws SQLException {
         int[] changed = sql.batch(
                 UPDATE_ONE,
                 changes,
@@ -86,7 +111,7 @@ final class TransferUpdates {
                         TransferRows.signing(change.after()),
                         guard(change),
                         change.after().id().value()));
-        requireCurrent(Arrays.stream(changed).noneMatch(rows -> rows == 0));
+        return IntStream.range(0, changed.length).filter(index -> changed[index] == 0).mapToObj(changes::get).toList();
     }
 
     private static void requireCurrent(boolean allChanged) throws SQLException {

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.store;
 
+import org.flywaydb.core.api.pattern.ValidatePattern;
+import java.util.ArrayList;
+import java.util.List;
+import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
@@ -30,8 +34,13 @@ public final class WalletDatabase extends Database {
      * @param fresh the setting and value that select an empty database
      */
     public static void migrate(Flyway flyway, String fresh) {
+        List<ValidatePattern> ignored = new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
+        ignored.add(ValidatePattern.fromPattern(PackingSwitch.MARK_PATTERN));
         Schema.migrate(
-                flyway,
+                Flyway.configure()
+                        .configuration(flyway.getConfiguration())
+                        .ignoreMigrationPatterns(ignored.toArray(ValidatePattern[]::new))
+                        .load(),
                 "could not migrate the wallet's database; no data was lost. If another version of the wallet created it,"
                         + " keep it and start that version to move the funds, or set " + fresh
                         + " and import the mnemonics there",

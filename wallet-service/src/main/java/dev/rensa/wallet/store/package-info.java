@@ -8,6 +8,9 @@
 /// appear before its position. Each transaction therefore takes its numbers from one row as its last step, and
 /// commits of several replicas wait for each other there.
 ///
+/// **Old final payments are packed.** A query for final rows of `transfer` or `received_payment`, or for their events,
+/// must also ask the package `packed`, and a statement that changes them must unpack them first.
+///
 /// **No text contains U+0000.** PostgreSQL cannot store it and SQLite can. The API rejects it, so that every
 /// wallet can move between them.
 ///

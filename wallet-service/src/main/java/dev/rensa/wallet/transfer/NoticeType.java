@@ -44,11 +44,11 @@ public enum NoticeType {
     private static final String TRANSFER = "TRANSFER_";
     private static final String RECEIVED = "RECEIVED_";
 
-    static NoticeType of(TransferState state, boolean ofAssets) {
+    public static NoticeType of(TransferState state, boolean ofAssets) {
         return valueOf((ofAssets ? ASSET : "") + TRANSFER + state.name());
     }
 
-    static NoticeType of(ReceivedState state, boolean ofAssets) {
+    public static NoticeType of(ReceivedState state, boolean ofAssets) {
         return valueOf((ofAssets ? ASSET : "") + RECEIVED + state.name());
     }
 

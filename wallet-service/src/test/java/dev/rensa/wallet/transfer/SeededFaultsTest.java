@@ -199,5 +199,6 @@ class SeededFaultsTest {
                         throw e.getCause();
                     }
                 }));
+        wallet.packAtOnce();
     }
 }

@@ -17,7 +17,7 @@ class PostgresSearchTest extends SearchTest {
 
     @Override
     void startCounting() throws SQLException {
-        new Sql(connection).execute("ANALYZE");
+        new Sql(connection).execute("VACUUM ANALYZE");
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.rensa.wallet.store.search;
 
+import java.util.Comparator;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetId;
@@ -67,6 +71,9 @@ class SearchTest {
         return TestDatabase.sqlite(home);
     }
 
+    /** May change how the rows are stored. */
+    void prepare(WalletDatabase filled) {}
+
     /** Runs after the tables are filled. */
     void startCounting() throws SQLException {
         ProgressHandler.setHandler(connection, 1, new ProgressHandler() {
@@ -87,6 +94,7 @@ class SearchTest {
     void fill(@TempDir Path directory) throws SQLException {
         TestDatabase home = database(directory);
         home.open().write(SearchRows::write);
+        prepare(home.open());
         connection = home.source().getConnection();
         Connection kept = (Connection) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
@@ -222,9 +230,21 @@ class SearchTest {
     }
 
     private List<String> transferPage(PaymentFilter filter, String key, boolean withPayouts, String below) {
-        return cheaply(() -> database.snapshot(
-                sql -> new TransferSearch(new IndexReader(sql, database.dialect()), filter, key, withPayouts)
-                        .ids(below, PAGE)));
+        return cheaply(() -> database.snapshot(sql -> {
+            IndexReader reader = new IndexReader(sql, database.dialect());
+            return merged(
+                    new TransferSearch(reader, filter, key, withPayouts).ids(below, PAGE),
+                    new PackedSearch(reader, new Segments(sql, database.dialect()), filter, PaymentKind.TRANSFER)
+                            .transfers(key, below, null, PAGE));
+        }));
+    }
+
+    /** The ids of both kinds are in the order of their lists. */
+    private static List<String> merged(List<String> ids, List<PackedPayment> packed) {
+        return Stream.concat(ids.stream(), packed.stream().map(PackedPayment::id))
+                .sorted(Comparator.reverseOrder())
+                .limit(PAGE)
+                .toList();
     }
 
     private void received(PaymentFilter filter, IntPredicate expected) {
@@ -245,8 +265,13 @@ class SearchTest {
     }
 
     private List<String> receivedPage(PaymentFilter filter, ReceivedPayment before) {
-        return cheaply(() -> database.snapshot(
-                sql -> new ReceivedSearch(new IndexReader(sql, database.dialect()), filter, null, before).ids(PAGE)));
+        return cheaply(() -> database.snapshot(sql -> {
+            IndexReader reader = new IndexReader(sql, database.dialect());
+            return merged(
+                    new ReceivedSearch(reader, filter, null, before).ids(PAGE),
+                    new PackedSearch(reader, new Segments(sql, database.dialect()), filter, PaymentKind.RECEIVED)
+                            .received(null, before, null, PAGE));
+        }));
     }
 
     private static Stream<Integer> newest(IntPredicate expected) {

@@ -1,0 +1,220 @@
+package dev.rensa.wallet.store.packed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rensa.protocol.asset.Day;
+import dev.rensa.protocol.money.Amount;
+import dev.rensa.protocol.transaction.AssetOperation.Redeem;
+import dev.rensa.service.database.DatabaseException;
+import dev.rensa.wallet.fixture.AssetClient;
+import dev.rensa.wallet.fixture.FakeChain;
+import dev.rensa.wallet.fixture.FakeNode;
+import dev.rensa.wallet.fixture.OutsideIssuer;
+import dev.rensa.wallet.fixture.Packing;
+import dev.rensa.wallet.fixture.Rows;
+import dev.rensa.wallet.fixture.TestDatabase;
+import dev.rensa.wallet.fixture.WalletBench;
+import dev.rensa.wallet.key.Account;
+import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.transfer.Order;
+import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferState;
+import dev.rensa.wallet.transfer.writer.WriterReplies;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.exception.FlywayValidateException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Packing changes no answer, and nothing that the wallet does. */
+class PackedHistoryTest {
+    private static final String OLDER_REPLICA =
+            "INSERT INTO replica (id, lease_millis, expires_at) VALUES ('older', 1, 9000000000000)";
+
+    @TempDir
+    Path directory;
+
+    private final FakeChain chain = FakeChain.development();
+    private final OutsideIssuer issuer = new OutsideIssuer(chain);
+    private TestDatabase home;
+    private WalletBench wallet;
+    private WalletDatabase database;
+    private Account customer;
+    private Account shop;
+
+    TestDatabase database(Path folder) {
+        return TestDatabase.sqlite(folder);
+    }
+
+    TestDatabase withoutTables(Path folder) {
+ return TestDatabase.sqlite(folder);
+ }
+
+ @BeforeEach
+    void open() {
+        home = database(directory);
+        wallet = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain)));
+        database = wallet.database();
+        customer = wallet.wallets().create("hanako").wallet().accounts().getFirst();
+        shop = wallet.wallets().create("cafe").wallet().accounts().getFirst();
+        chain.fund(customer.key(), 1_000_000_000);
+        chain.mine();
+        wallet.round();
+    }
+
+    @AfterEach
+    void close() {
+        wallet.close();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldGiveTheSameAnswersAndBackupsPackedAndUnpackedAgain() throws IOException {
+        makeHistory();
+        Map<String, Object> answers = answers();
+        Map<String, List<String>> rows = Rows.of(database);
+
+        Packing.finish(database);
+
+        assertThat(count("transfer")).as("two lines of a payout, and two operations").isEqualTo(3);
+        assertThat(count("received_payment")).isEqualTo(1);
+        assertThat(answers()).containsExactlyInAnyOrderEntriesOf(answers);
+        assertThat(Rows.of(database)).isEqualTo(rows);
+
+        PackingSwitch.set(home.source(), false);
+        Packing.finish(database);
+
+        assertThat(Segments.TABLES).allMatch(table -> count(table) == 0);
+        assertThat(Rows.of(database)).isEqualTo(rows);
+    }
+
+    @Test
+    void shouldPayAPackedRequestOnceAndAgainOnlyIfTheChainLosesIt() {
+        long before = chain.height();
+        List<Transfer> paid = pay(0, 5);
+        assertThat(new HistoryPacker(database, Duration.ofHours(1), Clock.systemUTC()).step()).isTrue();
+        assertThat(count("packed_transfer")).as("too young").isZero();
+        wallet.packAtOnce();
+        wallet.round();
+        assertThat(count("transfer") + count("received_payment")).isZero();
+
+        assertThat(pay(0, 5)).isEqualTo(paid);
+
+        chain.goBackTo(before);
+        chain.mine(20);
+        wallet.lookUntil(() -> wallet.received(shop.wallet(), null, null, 9).stream()
+                .allMatch(payment -> payment.state() == ReceivedState.ORPHANED));
+        wallet.runUntil(() -> count("packed_transfer") + count("packed_received") == 10);
+        assertThat(chain.balance(shop.key())).isEqualTo(15);
+        assertThat(paid).allMatch(transfer -> wallet.current(transfer).height() > before + 20);
+    }
+
+    @Test
+    void shouldFreeAPackedKeyWhenTheNetworkIsReset() {
+        Account faucet = wallet.faucet();
+        Transfer former = wallet.pay(faucet, shop.key(), 5, "order 1").join().transfer();
+        wallet.packAtOnce();
+        wallet.runUntil(() -> count("packed_transfer") == 1 && chain.height() > 15);
+
+        chain.reset();
+        chain.mine(2);
+
+        wallet.lookUntil(() -> wallet.current(former).isOfFormerChain());
+        assertThat(wallet.pay(faucet, shop.key(), 5, "order 1").join().transfer().id()).isNotEqualTo(former.id());
+    }
+
+    @Test
+    void shouldShutOlderVersionsOutWhileAnythingIsPacked() {
+        pay(0, 1);
+        Flyway older = Flyway.configure().dataSource(home.source()).ignoreMigrationPatterns("*:future").load();
+        database.update(OLDER_REPLICA);
+        Packing.finish(database);
+        assertThat(count("packed_segment")).as("beside an older replica").isZero();
+
+        database.update("DELETE FROM replica WHERE id = 'older'");
+        Packing.finish(database);
+
+        assertThat(count("packed_transfer")).isEqualTo(1);
+        assertThatThrownBy(() -> database.update(OLDER_REPLICA)).isInstanceOf(DatabaseException.class);
+        assertThatThrownBy(older::migrate).isInstanceOf(FlywayValidateException.class);
+        home.open();
+
+        PackingSwitch.set(home.source(), false);
+        Packing.finish(database);
+
+        older.migrate();
+        assertThat(database.update(OLDER_REPLICA)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldPackADatabaseOfAnOlderVersionOnlyWhenAsked(@TempDir Path folder) {
+        TestDatabase used = withoutTables(folder);
+        Flyway.configure().dataSource(used.source()).target("61").load().migrate();
+        used.execute(OLDER_REPLICA);
+        WalletDatabase upgraded = used.open();
+        assertThat(upgraded.number("SELECT enabled FROM packing")).isZero();
+
+        PackingSwitch.set(used.source(), true);
+
+        assertThat(upgraded.number("SELECT enabled FROM packing")).isOne();
+        // It fails if the index was not built.
+        used.execute("DROP INDEX received_event_by_payment");
+    }
+
+    /** Several blocks of coins, an undone block, assets and a payout. Events of packed and other payments alternate. */
+    private void makeHistory() {
+        pay(0, 2);
+        issuer.issue(customer.key(), 100, Day.NEVER);
+        wallet.round();
+        AssetClient client = new AssetClient(wallet, customer);
+        client.request("one", redeem("tea"));
+        client.request("two", redeem("cake"), redeem("tea"));
+        Order line = Order.of(shop.key(), Amount.ofMon(1));
+        WriterReplies.await(wallet.payAll(customer, List.of(line, line), "bonus"));
+        Transfer undone = wallet.pay(customer, shop.key(), 1, null).join().transfer();
+        wallet.runUntil(() -> wallet.isIn(undone, TransferState.MINED));
+        chain.reorganise(1);
+        wallet.round();
+        pay(2, Segments.PAYMENTS + 2);
+        pay(20, 22);
+    }
+
+    private Redeem redeem(String memo) {
+        return new Redeem(issuer.asset(), shop.key(), Day.NEVER, 1, memo);
+    }
+
+    private List<Transfer> pay(int first, int end) {
+        List<Transfer> accepted = IntStream.range(first, end)
+                .mapToObj(n -> wallet.pay(
+                        customer,
+                        Order.of(shop.key(), Amount.ofMon(n + 1)).withMemo(n % 4 == 0 ? "tea" : "order " + n),
+                        "key " + n))
+                .toList()
+                .stream()
+                .map(CompletableFuture::join)
+                .map(acceptance -> acceptance.transfer())
+                .toList();
+        wallet.runUntil(() -> accepted.stream().allMatch(transfer -> wallet.isIn(transfer, TransferState.FINAL)));
+        return accepted.stream().map(wallet::current).toList();
+    }
+
+    private Map<String, Object> answers() {
+        return HistoryAnswers.of(database, chain.network(), issuer.asset(), shop.key());
+    }
+
+    private long count(String table) {
+        return database.number("SELECT COUNT(*) FROM " + table);
+    }
+}
