@@ -84,7 +84,7 @@ node:
   # -- Permitted node keys, 64 hexadecimal digits each. If set, all other nodes are refused
   allowedKeys: []
   persistence:
-    # -- Size of each node's volume. docs/kubernetes.md explains how to enlarge it later
+    # -- Size of each node's volume. docs/benchmarks.md has a sizing table, docs/kubernetes.md how to enlarge it
     size: 10Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -165,7 +165,7 @@ wallet:
     # -- Key within the Secret
     key: password
   persistence:
-    # -- Size of the volume
+    # -- Size of the volume. docs/benchmarks.md has a sizing table
     size: 1Gi
     # -- Storage class; by default the cluster's
     storageClass: ""
@@ -241,7 +241,7 @@ explorer:
   persistence:
     # -- Whether the index has a volume. It can be rebuilt from the nodes at any time
     enabled: true
-    # -- Size of the volume
+    # -- Size of the volume. docs/benchmarks.md has a sizing table
     size: 5Gi
     # -- Storage class; by default the cluster's
     storageClass: ""

@@ -6,6 +6,7 @@ import dev.rensa.bench.comparison.Comparison;
 import dev.rensa.bench.comparison.ConsensusComparison;
 import dev.rensa.bench.confirm.ConfirmBench;
 import dev.rensa.bench.confirm.QuorumBench;
+import dev.rensa.bench.disk.DiskBench;
 import dev.rensa.bench.explorer.ExplorerBench;
 import dev.rensa.bench.explorer.LiveBench;
 import dev.rensa.bench.finality.FinalityBench;
@@ -91,6 +92,7 @@ public final class Bench {
             case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
             case 'm' -> OperationsBench.run(report, run, options.round());
             case 'o' -> SoakBench.run(report, run, options.soak());
+            case 'p' -> DiskBench.run(report, run, options.round());
             case 'q' -> finality(report, run, options);
             default -> throw new IllegalArgumentException("there is no part " + part);
         }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param holders (j) accounts with three lots each
  * @param wallets (k) wallets, each with one payment
  * @param soak (o) duration and traffic
- * @param round (m, q) coin transfers of a round
+ * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
  * @param markdown file for the table; empty for none
  */
@@ -59,7 +59,7 @@ record BenchOptions(
         OptionalInt spacingMillis,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghijklmq";
+    static final String ALL_PARTS = "abcdefghijklmpq";
 
     /** The soak takes two hours, so it runs only when it is named. */
     private static final String SOAK = "o";

@@ -1,5 +1,6 @@
 package dev.rensa.bench.books;
 
+import dev.rensa.bench.database.ServiceTables;
 import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Sha256;
@@ -44,6 +45,10 @@ final class ShopHistory {
         this.url = url;
         this.network = network.toHex();
         this.size = size;
+    }
+
+    ServiceTables tables() {
+        return new ServiceTables(url);
     }
 
     static String walletId(int number) {

@@ -1,12 +1,12 @@
 package dev.rensa.wallet.app;
 
-import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.service.node.NodePool;
 import dev.rensa.wallet.access.KeyRing;
 import dev.rensa.wallet.books.Bookkeeper;
 import dev.rensa.wallet.key.Vault;
 import dev.rensa.wallet.node.Node;
 import dev.rensa.wallet.node.Nodes;
+import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.wallet.transfer.tracking.AccountSearch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
@@ -39,7 +39,9 @@ class ScheduledJobs {
             BlockListener listener,
             AccountSearch accountSearch,
             Bookkeeper bookkeeper,
-            HistoryPacker packer, KeyRing ring, Vault vault,
+            HistoryPacker packer,
+            KeyRing ring,
+            Vault vault,
             Dispatcher dispatcher) {
         this.pool = pool;
         this.nodes = nodes;
@@ -48,7 +50,7 @@ class ScheduledJobs {
         this.accountSearch = accountSearch;
         this.bookkeeper = bookkeeper;
         this.packer = packer;
- this.ring = ring;
+        this.ring = ring;
         this.vault = vault;
         this.dispatcher = dispatcher;
     }

@@ -1,9 +1,5 @@
 package dev.rensa.wallet.app;
 
-import java.util.Collections;
-import java.time.Duration;
-import dev.rensa.wallet.store.packed.PackingSwitch;
-import dev.rensa.wallet.store.packed.HistoryPacker;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.DataDirectory;
 import dev.rensa.service.database.PatientMigration;
@@ -21,6 +17,8 @@ import dev.rensa.wallet.node.Nodes;
 import dev.rensa.wallet.node.NodesPolicy;
 import dev.rensa.wallet.store.JdbcArchive;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.store.packed.HistoryPacker;
+import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.transfer.tracking.BlockListener;
 import dev.rensa.wallet.transfer.tracking.Tracker;
 import dev.rensa.wallet.transfer.writer.TransferWriter;
@@ -35,6 +33,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -112,7 +112,10 @@ class WalletWiring {
 
     private void migrate(Flyway schema, String fresh) {
         WalletDatabase.migrate(schema, fresh);
-        config.packing().enabled().ifPresent(enabled -> PackingSwitch.set(schema.getConfiguration().getDataSource(), enabled));
+        config.packing()
+                .enabled()
+                .ifPresent(
+                        enabled -> PackingSwitch.set(schema.getConfiguration().getDataSource(), enabled));
     }
 
     /**
@@ -122,7 +125,8 @@ class WalletWiring {
     @Produces
     @Singleton
     HistoryPacker historyPacker(WalletDatabase database) {
-        Duration age = Collections.max(List.of(config.packing().after(), config.lease().multipliedBy(3)));
+        Duration age =
+                Collections.max(List.of(config.packing().after(), config.lease().multipliedBy(3)));
         return new HistoryPacker(database, age, clock);
     }
 

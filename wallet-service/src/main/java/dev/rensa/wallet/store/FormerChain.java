@@ -1,9 +1,9 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Dialect;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;

@@ -1,16 +1,16 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.service.database.Dialect;
-import dev.rensa.wallet.store.packed.PackedRow;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.BlockHash;
+import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
 import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PackedRow;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class IncomeWriter {
     private long deepEnough = -1;
 
     IncomeWriter(Sql sql, Dialect dialect, BlockHash network, Income income) {
- this.segments = new Segments(sql, dialect);
+        this.segments = new Segments(sql, dialect);
         this.sql = sql;
         this.network = network;
         this.income = income;
@@ -47,11 +47,12 @@ final class IncomeWriter {
     void write(long forkHeight, List<FollowedBlock> connected) throws SQLException {
         if (hasPaymentsAbove(forkHeight)) {
             segments.unpackAbove(PaymentKind.RECEIVED, network.toHex(), forkHeight);
-            step(ReceivedState.ORPHANED,
-                "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
-                List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
-}
- mine();
+            step(
+                    ReceivedState.ORPHANED,
+                    "network = ? AND height > ? AND state <> 'orphaned'" + " AND block <> ?".repeat(connected.size()),
+                    List.of(network.toHex(), forkHeight, FollowedBlockRows.hashes(connected)));
+        }
+        mine();
         long finalHeight = FollowedBlockRows.tipHeight(forkHeight, connected) - income.confirmations() + 1;
         step(
                 ReceivedState.FINAL,
@@ -108,7 +109,9 @@ final class IncomeWriter {
             }
         }
         if (!updated.isEmpty()) {
-            segments.unpack(PaymentKind.RECEIVED, updated.stream().map(payment -> payment.id().toHex()).toList());
+            segments.unpack(
+                    PaymentKind.RECEIVED,
+                    updated.stream().map(payment -> payment.id().toHex()).toList());
         }
         long now = income.atMillis();
         sql.batch(ReceivedRows.INSERT, inserted, payment -> ReceivedRows.insertValues(payment, now));
@@ -130,7 +133,8 @@ final class IncomeWriter {
 
     private Map<String, Known> known(List<ReceivedPayment> payments) throws SQLException {
         Map<String, Known> known = new HashMap<>();
- List<String> ids = payments.stream().map(payment -> payment.id().toHex()).toList();
+        List<String> ids =
+                payments.stream().map(payment -> payment.id().toHex()).toList();
         sql.forEach(
                 "SELECT id, state, block, version FROM received_payment WHERE network = ? AND id IN "
                         + Sql.placeholders(payments.size()),

@@ -1,12 +1,12 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.RejectedRowException;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.backup.Archive;
 import dev.rensa.wallet.backup.BackupException;
 import dev.rensa.wallet.problem.WalletProblem;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.ReplicaId;
 import java.io.IOException;
 import java.io.Reader;
@@ -65,7 +65,20 @@ public final class JdbcArchive implements Archive {
      * has as ordinary rows.
      */
     static final Set<String> LEFT_OUT = Set.of(
-            "vault", "replica", "lane", "flyway_schema_history", "book_progress", "book_block", "book", "book_entry", "packing", "replica_format", "packed_segment", "packed_span", "packed_transfer", "packed_received");
+            "vault",
+            "replica",
+            "lane",
+            "flyway_schema_history",
+            "book_progress",
+            "book_block",
+            "book",
+            "book_entry",
+            "packing",
+            "replica_format",
+            "packed_segment",
+            "packed_span",
+            "packed_transfer",
+            "packed_received");
 
     /** Tables that are merged, so that existing administrators and audit entries are kept. */
     private static final Set<String> JOINED = Set.of("api_key", "audit_entry");
@@ -149,7 +162,8 @@ public final class JdbcArchive implements Archive {
      */
     private void lockTables(Sql sql) throws SQLException {
         new Segments(sql, database.dialect()).lock();
-        if (database.isShared()) { sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
+        if (database.isShared()) {
+            sql.execute("LOCK TABLE wallet, transfer, approval, contact, webhook, replica IN EXCLUSIVE MODE");
         }
     }
 
@@ -201,7 +215,8 @@ public final class JdbcArchive implements Archive {
     private void read(Sql sql, String table, Reader reader) throws SQLException {
         List<String> columns = sql.columns(table);
         unchecked(() -> reader.table(table, columns));
-        new Segments(sql, database.dialect()).forEachRow(table, row -> unchecked(() -> reader.row(row.valuesOf(columns))));
+        new Segments(sql, database.dialect())
+                .forEachRow(table, row -> unchecked(() -> reader.row(row.valuesOf(columns))));
         sql.forEach("SELECT " + String.join(", ", columns) + " FROM " + table, row -> {
             List<@Nullable Object> values = new ArrayList<>(columns.size());
             for (int i = 1; i <= columns.size(); i++) {

@@ -1,9 +1,9 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.wallet.transfer.LeaseStore;
 import dev.rensa.wallet.transfer.LostLeaseException;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -40,7 +40,9 @@ public final class JdbcLeaseStore implements LeaseStore {
             sql.update(isShared() ? deleteExpired() : "DELETE FROM replica");
             sql.update(
                     "INSERT INTO replica (format, id, lease_millis, expires_at) VALUES (?, ?, ?, ? + "
-                            + database.dialect().nowMillis() + ")", PackingSwitch.REPLICA_FORMAT, replica.value(),
+                            + database.dialect().nowMillis() + ")",
+                    PackingSwitch.REPLICA_FORMAT,
+                    replica.value(),
                     lease.toMillis(),
                     lease.toMillis());
         });

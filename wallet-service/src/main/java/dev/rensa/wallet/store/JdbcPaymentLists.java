@@ -1,11 +1,5 @@
 package dev.rensa.wallet.store;
 
-import java.util.Comparator;
-import java.util.ArrayList;
-import dev.rensa.wallet.store.search.PackedSearch;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -14,13 +8,19 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.PaymentFilter;
 import dev.rensa.wallet.books.PaymentLists;
 import dev.rensa.wallet.received.ReceivedPayment;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.store.search.IndexReader;
+import dev.rensa.wallet.store.search.PackedSearch;
 import dev.rensa.wallet.store.search.ReceivedSearch;
 import dev.rensa.wallet.store.search.TransferSearch;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +57,20 @@ public final class JdbcPaymentLists implements PaymentLists {
         return database.snapshot(sql -> {
             List<String> ids = new TransferSearch(reader(sql), filter, idempotencyKey, withPayouts).ids(below, limit);
             List<Transfer> found = new ArrayList<>(rows(
-                    sql, "SELECT " + TransferRows.SELECTED + " FROM transfer WHERE id", List.of(), ids, TransferRows::read));
+                    sql,
+                    "SELECT " + TransferRows.SELECTED + " FROM transfer WHERE id",
+                    List.of(),
+                    ids,
+                    TransferRows::read));
             String last = ids.size() < limit ? null : ids.getLast();
-            for (PackedPayment each : packed(sql, filter, PaymentKind.TRANSFER).transfers(idempotencyKey, below, last, limit)) {
+            for (PackedPayment each :
+                    packed(sql, filter, PaymentKind.TRANSFER).transfers(idempotencyKey, below, last, limit)) {
                 found.add(TransferRows.of(each.selected()));
             }
-            return found.stream().sorted(Comparator.comparing(Transfer::id).reversed()).limit(limit).toList();
+            return found.stream()
+                    .sorted(Comparator.comparing(Transfer::id).reversed())
+                    .limit(limit)
+                    .toList();
         });
     }
 
@@ -74,7 +82,8 @@ public final class JdbcPaymentLists implements PaymentLists {
             List<ReceivedPayment> found =
                     new ArrayList<>(rows(sql, RECEIVED, List.of(filter.network().toHex()), ids, ReceivedRows::read));
             ReceivedPayment last = ids.size() < limit ? null : found.getLast();
-            for (PackedPayment each : packed(sql, filter, PaymentKind.RECEIVED).received(account, before, last, limit)) {
+            for (PackedPayment each :
+                    packed(sql, filter, PaymentKind.RECEIVED).received(account, before, last, limit)) {
                 found.add(ReceivedRows.of(each.row()));
             }
             return found.stream().sorted(RECEIVED_ORDER.reversed()).limit(limit).toList();

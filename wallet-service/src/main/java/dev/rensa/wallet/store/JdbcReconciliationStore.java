@@ -1,11 +1,11 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.wallet.transfer.Counterparties;
 import dev.rensa.wallet.transfer.Divergence;
 import dev.rensa.wallet.transfer.DivergenceNotice;
@@ -101,11 +101,14 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     public long nonceAfterFinal(BlockHash network, PublicKey sender) {
         return database.inSnapshot(sql -> Math.max(
                 sql.number(
-                "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
-                        + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
-                network.toHex(),
-                sender.toHex()),
-                packed(sql).last(network.toHex(), sender.toHex(), Long.MAX_VALUE).map(row -> row.number("nonce") + 1).orElse(0L)));
+                        "SELECT nonce + 1 FROM transfer WHERE network = ? AND sender = ? AND state = 'final'"
+                                + " AND chain = 0 ORDER BY nonce DESC LIMIT 1",
+                        network.toHex(),
+                        sender.toHex()),
+                packed(sql)
+                        .last(network.toHex(), sender.toHex(), Long.MAX_VALUE)
+                        .map(row -> row.number("nonce") + 1)
+                        .orElse(0L)));
     }
 
     @Override
@@ -119,15 +122,17 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
 
     @Override
     public List<Transaction> unrecorded(BlockHash network, List<Transaction> transactions) {
-        return transactions.isEmpty() ? List.of() : database.inSnapshot(sql -> {
-            List<Transaction> unknown = new ArrayList<>();
-            for (Transaction transaction : withoutRows(network, transactions)) {
-                if (!packed(sql).has(network.toHex(), transaction)) {
-                    unknown.add(transaction);
-                }
-            }
-            return unknown;
-        });
+        return transactions.isEmpty()
+                ? List.of()
+                : database.inSnapshot(sql -> {
+                    List<Transaction> unknown = new ArrayList<>();
+                    for (Transaction transaction : withoutRows(network, transactions)) {
+                        if (!packed(sql).has(network.toHex(), transaction)) {
+                            unknown.add(transaction);
+                        }
+                    }
+                    return unknown;
+                });
     }
 
     private PackedTransfers packed(Sql sql) {
@@ -199,11 +204,16 @@ public final class JdbcReconciliationStore implements ReconciliationStore {
     @Override
     public Optional<FollowedBlock> paymentBlockUpTo(BlockHash network, long height) {
         return database.inSnapshot(sql -> Stream.concat(
-                packed(sql).highestUpTo(network.toHex(), height).stream()
-                        .map(row -> new FollowedBlock(row.number("height"), BlockHash.fromHex(row.text("block")))),
-                Stream.of("transfer WHERE state = 'final'", "received_payment WHERE state <> 'orphaned'")
-                .flatMap(rows ->
-                        highest("SELECT height, block FROM " + rows + " AND chain = 0 AND", network, height).stream()))
+                        packed(sql).highestUpTo(network.toHex(), height).stream()
+                                .map(row ->
+                                        new FollowedBlock(row.number("height"), BlockHash.fromHex(row.text("block")))),
+                        Stream.of("transfer WHERE state = 'final'", "received_payment WHERE state <> 'orphaned'")
+                                .flatMap(
+                                        rows -> highest(
+                                                "SELECT height, block FROM " + rows + " AND chain = 0 AND",
+                                                network,
+                                                height)
+                                                .stream()))
                 .max(Comparator.comparingLong(FollowedBlock::height)));
     }
 

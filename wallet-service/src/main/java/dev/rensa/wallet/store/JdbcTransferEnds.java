@@ -1,26 +1,24 @@
 package dev.rensa.wallet.store;
 
-import java.util.HashSet;
-import java.util.List;
-import java.util.ArrayList;
-import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
+import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.wallet.transfer.PayoutStore;
 import dev.rensa.wallet.transfer.TransferEnds;
 import dev.rensa.wallet.transfer.TransferFeed;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /** Reads the ends from the database, so a replica also sees those of the others. */
 @Singleton
 public final class JdbcTransferEnds implements TransferEnds {
-
 
     private final Database database;
     private final PayoutStore payouts;

@@ -1,11 +1,5 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.transfer.TransferId;
-import java.util.function.BiPredicate;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PackedEvents;
-import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.Sha256;
@@ -15,17 +9,21 @@ import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.store.packed.PackedEvents;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.wallet.transfer.DivergenceNotice;
 import dev.rensa.wallet.transfer.Notice;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.ReceivedNotice;
 import dev.rensa.wallet.transfer.TransferFeed;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferNotice;
 import dev.rensa.wallet.transfer.TransferState;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -117,12 +116,16 @@ public final class JdbcTransferFeed implements TransferFeed {
     public long timeOf(long sequence) {
         return database.inSnapshot(sql -> {
             long at = sql.number(
-                "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
-                        + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
-                sequence,
-                sequence,
-                sequence);
-            return at != 0 ? at : packed(sql, sequence - 1, sequence, null, (_, _) -> true, 1).stream().mapToLong(Notice::atMillis).sum();
+                    "SELECT at FROM transfer_event WHERE seq = ? UNION ALL SELECT at FROM received_event WHERE seq = ?"
+                            + " UNION ALL SELECT at FROM divergence WHERE seq = ?",
+                    sequence,
+                    sequence,
+                    sequence);
+            return at != 0
+                    ? at
+                    : packed(sql, sequence - 1, sequence, null, (_, _) -> true, 1).stream()
+                            .mapToLong(Notice::atMillis)
+                            .sum();
         });
     }
 
@@ -139,8 +142,14 @@ public final class JdbcTransferFeed implements TransferFeed {
         List<Notice> notices = Stream.<List<? extends Notice>>of(
                         transfers(sequence, upTo, filter, limit),
                         received(sequence, upTo, filter, limit),
-                        packed(sql, sequence, upTo, filter.transfer(), (payment, state) -> wants(filter, payment, state), limit),
-divergences(sequence, upTo, filter, limit))
+                        packed(
+                                sql,
+                                sequence,
+                                upTo,
+                                filter.transfer(),
+                                (payment, state) -> wants(filter, payment, state),
+                                limit),
+                        divergences(sequence, upTo, filter, limit))
                 .<Notice>flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Notice::sequence))
                 .limit(limit)
@@ -170,21 +179,21 @@ divergences(sequence, upTo, filter, limit))
         if (filter.transfer() != null) {
             return List.of();
         }
-        return query(
-                SELECT_RECEIVED,
-                above,
-                upTo,
-                conditions,
-                limit,
-                row -> readReceived(Row.of(row)));
+        return query(SELECT_RECEIVED, above, upTo, conditions, limit, row -> readReceived(Row.of(row)));
     }
 
     private List<Notice> packed(
-            Sql sql, long above, long upTo, @Nullable TransferId transfer, BiPredicate<PackedPayment, String> wanted, int limit)
+            Sql sql,
+            long above,
+            long upTo,
+            @Nullable TransferId transfer,
+            BiPredicate<PackedPayment, String> wanted,
+            int limit)
             throws SQLException {
         PackedEvents events = new PackedEvents(sql, database.dialect());
         List<Notice> notices = new ArrayList<>();
-        for (PackedEvents.Event event : events.between(above, upTo, transfer == null ? null : transfer.value(), wanted, limit)) {
+        for (PackedEvents.Event event :
+                events.between(above, upTo, transfer == null ? null : transfer.value(), wanted, limit)) {
             Row row = events.selected(event);
             notices.add(event.payment().kind() == PaymentKind.TRANSFER ? read(row) : readReceived(row));
         }
@@ -194,15 +203,18 @@ divergences(sequence, upTo, filter, limit))
     /** What {@link Conditions} asks of the other events. */
     private static boolean wants(Filter filter, PackedPayment payment, String state) {
         boolean ofAssets = !payment.operations().isEmpty();
-        if (filter.wallet() != null && !filter.wallet().value().equals(payment.row().text("wallet_id"))) {
+        if (filter.wallet() != null
+                && !filter.wallet().value().equals(payment.row().text("wallet_id"))) {
             return false;
         }
         if (filter.types().isEmpty()) {
             return !ofAssets || filter.transfer() != null;
         }
-        return filter.types().contains(payment.kind() == PaymentKind.TRANSFER
-                ? NoticeType.of(TransferState.ofCode(state), ofAssets)
-                : NoticeType.of(ReceivedState.ofCode(state), ofAssets));
+        return filter.types()
+                .contains(
+                        payment.kind() == PaymentKind.TRANSFER
+                                ? NoticeType.of(TransferState.ofCode(state), ofAssets)
+                                : NoticeType.of(ReceivedState.ofCode(state), ofAssets));
     }
 
     private static ReceivedNotice readReceived(Row row) throws SQLException {
@@ -255,11 +267,7 @@ divergences(sequence, upTo, filter, limit))
         String subject = id;
         if (mark != null) {
             String request = String.join(
-                    "\n",
-                    row.text("network"),
-                    Long.toString(row.number("resets")),
-                    mark,
-                    row.text("request_hash"));
+                    "\n", row.text("network"), Long.toString(row.number("resets")), mark, row.text("request_hash"));
             byte[] hash = Sha256.taggedHash(SUBJECT_TAG, request.getBytes(StandardCharsets.UTF_8));
             subject = HexFormat.of().formatHex(hash, 0, SUBJECT_BYTES);
         }

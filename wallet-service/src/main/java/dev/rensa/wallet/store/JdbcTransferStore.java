@@ -1,11 +1,5 @@
 package dev.rensa.wallet.store;
 
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import dev.rensa.wallet.store.packed.PackedTransfers;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -14,6 +8,9 @@ import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.Income;
 import dev.rensa.wallet.received.SearchProgress;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PackedTransfers;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.wallet.transfer.Findings;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.ReplicaId;
@@ -25,8 +22,11 @@ import dev.rensa.wallet.transfer.Transition;
 import jakarta.inject.Singleton;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Transfers, their audit log, and the blocks that were followed. */
 @Singleton
@@ -98,15 +98,22 @@ public final class JdbcTransferStore implements TransferStore {
     @Override
     public void recordFound(
             ReplicaId replica, BlockHash network, Income found, long tipHeight, SearchProgress progress) {
-        database.fence().write(replica, sql -> new IncomeWriter(sql, database.dialect(), network, found).writeFound(tipHeight, progress));
+        database.fence()
+                .write(
+                        replica,
+                        sql -> new IncomeWriter(sql, database.dialect(), network, found)
+                                .writeFound(tipHeight, progress));
     }
 
     @Override
     public Optional<Transfer> find(TransferId id) {
-        return unpacked(id).or(() -> database.inSnapshot(sql -> {
-            Optional<PackedPayment> packed = packed(sql).find(id.value());
-            return packed.isPresent() ? Optional.of(TransferRows.of(packed.get().selected())) : unpacked(id);
-        }));
+        return unpacked(id)
+                .or(() -> database.inSnapshot(sql -> {
+                    Optional<PackedPayment> packed = packed(sql).find(id.value());
+                    return packed.isPresent()
+                            ? Optional.of(TransferRows.of(packed.get().selected()))
+                            : unpacked(id);
+                }));
     }
 
     private Optional<Transfer> unpacked(TransferId id) {
@@ -201,14 +208,17 @@ public final class JdbcTransferStore implements TransferStore {
                 + " ORDER BY nonce DESC LIMIT 1";
         return database.inSnapshot(sql -> Stream.concat(
                         withFormer(condition, network.toHex(), sender.toHex(), belowNonce).stream(),
-                        TransferRows.of(packed(sql).last(network.toHex(), sender.toHex(), belowNonce).stream().toList()).stream())
+                        TransferRows.of(packed(sql).last(network.toHex(), sender.toHex(), belowNonce).stream()
+                                        .toList())
+                                .stream())
                 .max(Comparator.comparing(transfer -> Objects.requireNonNull(transfer.nonce()))));
     }
 
     @Override
     public List<Transfer> finalAbove(BlockHash network, long height) {
         return database.inSnapshot(sql -> Stream.concat(
-                        withFormer(" WHERE network = ? AND state = 'final' AND height > ?", network.toHex(), height).stream(),
+                        withFormer(" WHERE network = ? AND state = 'final' AND height > ?", network.toHex(), height)
+                                .stream(),
                         TransferRows.of(packed(sql).above(network.toHex(), height)).stream())
                 .sorted(Comparator.comparing(Transfer::id))
                 .toList());
@@ -218,15 +228,18 @@ public final class JdbcTransferStore implements TransferStore {
     public List<TransferEvent> history(TransferId id) {
         return database.inSnapshot(sql -> {
             List<TransferEvent> events = sql.query(
-                "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?",
-                row -> TransferRows.readEvent(Row.of(row)),
-                id.value());
+                    "SELECT transfer_id, version, at, state, actor, cause FROM transfer_event WHERE transfer_id = ?",
+                    row -> TransferRows.readEvent(Row.of(row)),
+                    id.value());
             if (events.isEmpty()) {
-                for (Row row : packed(sql).find(id.value()).map(PackedPayment::events).orElse(List.of())) {
+                for (Row row :
+                        packed(sql).find(id.value()).map(PackedPayment::events).orElse(List.of())) {
                     events.add(TransferRows.readEvent(row));
                 }
             }
-            return events.stream().sorted(Comparator.comparingInt(TransferEvent::version)).toList();
+            return events.stream()
+                    .sorted(Comparator.comparingInt(TransferEvent::version))
+                    .toList();
         });
     }
 

@@ -1,20 +1,20 @@
 package dev.rensa.wallet.store;
 
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.NavigableMap;
-import java.util.HashSet;
-import java.util.Comparator;
-import java.util.ArrayList;
-import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.service.database.Database;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.store.packed.PackedTransfers;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.UsedAssets;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Finds the assets of a wallet in the operations of its transfers. */
 @Singleton
@@ -37,7 +37,8 @@ public final class JdbcUsedAssets implements UsedAssets {
             sql.forEach(
                     "SELECT DISTINCT transfer_id, asset FROM transfer_operation WHERE transfer_id IN (SELECT id FROM transfer"
                             + " WHERE network = ? AND wallet_id = ? AND kind = ? ORDER BY id DESC LIMIT ?)",
-                    row -> assets.computeIfAbsent(row.getString(1), _ -> new ArrayList<>()).add(row.getString(2)),
+                    row -> assets.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
+                            .add(row.getString(2)),
                     network.toHex(),
                     wallet.value(),
                     Transfer.ASSETS,

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.Sql;
@@ -11,6 +10,7 @@ import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.key.WalletQuery;
 import dev.rensa.wallet.key.WalletStore;
 import dev.rensa.wallet.store.books.BookCoverage;
+import dev.rensa.wallet.store.packed.Segments;
 import jakarta.inject.Singleton;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -177,7 +177,8 @@ public final class JdbcWalletStore implements WalletStore {
         }
         sql.update("DELETE FROM account WHERE public_key = ?", key);
         new Segments(sql, database.dialect()).unpackReceivedBy(key);
-        sql.update("UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
+        sql.update(
+                "UPDATE received_payment SET wallet_id = ?, account_index = ? WHERE recipient = ?",
                 account.wallet().value(),
                 account.index(),
                 key);

@@ -1,6 +1,5 @@
 package dev.rensa.wallet.store;
 
-import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -10,6 +9,7 @@ import dev.rensa.wallet.asset.ReceivedAssets;
 import dev.rensa.wallet.key.WalletId;
 import dev.rensa.wallet.received.ReceivedPayment;
 import dev.rensa.wallet.received.ReceivedState;
+import dev.rensa.wallet.store.packed.Row;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;

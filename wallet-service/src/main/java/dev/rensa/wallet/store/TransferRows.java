@@ -1,8 +1,5 @@
 package dev.rensa.wallet.store;
 
-import java.util.ArrayList;
-import dev.rensa.wallet.store.packed.PackedRow;
-import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.crypto.PublicKey;
@@ -11,6 +8,8 @@ import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.asset.AssetOrder;
 import dev.rensa.wallet.key.WalletId;
+import dev.rensa.wallet.store.packed.PackedRow;
+import dev.rensa.wallet.store.packed.Row;
 import dev.rensa.wallet.transfer.FollowedBlock;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
@@ -21,6 +20,7 @@ import dev.rensa.wallet.transfer.Transition;
 import java.sql.JDBCType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;

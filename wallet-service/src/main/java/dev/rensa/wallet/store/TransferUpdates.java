@@ -1,15 +1,14 @@
 package dev.rensa.wallet.store;
 
-import java.util.stream.IntStream;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.store.TransferRows.Change;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import dev.rensa.wallet.transfer.Transfer;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Updates existing transfers in the order of their changes. Consecutive transfers that take the same step, such as
@@ -72,7 +71,7 @@ final class TransferUpdates {
     private static void writeTogether(Sql sql, Segments segments, List<Change> changes) throws SQLException {
         int changed = updateTogether(sql, changes);
         if (changed < changes.size()) {
- unpack(segments, changes);
+            unpack(segments, changes);
             changed += updateTogether(sql, changes);
         }
         requireCurrent(changed == changes.size());
@@ -81,14 +80,16 @@ final class TransferUpdates {
     private static void writeEach(Sql sql, Segments segments, List<Change> changes) throws SQLException {
         List<Change> missed = updateEach(sql, changes);
         if (!missed.isEmpty()) {
- unpack(segments, missed);
- requireCurrent(updateEach(sql, missed).isEmpty());
-}
+            unpack(segments, missed);
+            requireCurrent(updateEach(sql, missed).isEmpty());
+        }
     }
 
     /** A final transfer changes if the chain loses its block, and it may be packed by then. */
     private static void unpack(Segments segments, List<Change> changes) throws SQLException {
-        segments.unpack(PaymentKind.TRANSFER, changes.stream().map(change -> change.after().id().value()).toList());
+        segments.unpack(
+                PaymentKind.TRANSFER,
+                changes.stream().map(change -> change.after().id().value()).toList());
     }
 
     private static int updateTogether(Sql sql, List<Change> changes) throws SQLException {
@@ -111,7 +112,10 @@ final class TransferUpdates {
                         TransferRows.signing(change.after()),
                         guard(change),
                         change.after().id().value()));
-        return IntStream.range(0, changed.length).filter(index -> changed[index] == 0).mapToObj(changes::get).toList();
+        return IntStream.range(0, changed.length)
+                .filter(index -> changed[index] == 0)
+                .mapToObj(changes::get)
+                .toList();
     }
 
     private static void requireCurrent(boolean allChanged) throws SQLException {

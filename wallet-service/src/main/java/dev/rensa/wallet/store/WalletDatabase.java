@@ -1,17 +1,17 @@
 package dev.rensa.wallet.store;
 
-import org.flywaydb.core.api.pattern.ValidatePattern;
-import java.util.ArrayList;
-import java.util.List;
-import dev.rensa.wallet.store.packed.PackingSwitch;
 import dev.rensa.service.database.Database;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Schema;
+import dev.rensa.wallet.store.packed.PackingSwitch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.pattern.ValidatePattern;
 
 /** The wallet's database, with the fence that guards the writes of replicas. Thread-safe. */
 public final class WalletDatabase extends Database {
@@ -34,7 +34,8 @@ public final class WalletDatabase extends Database {
      * @param fresh the setting and value that select an empty database
      */
     public static void migrate(Flyway flyway, String fresh) {
-        List<ValidatePattern> ignored = new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
+        List<ValidatePattern> ignored =
+                new ArrayList<>(List.of(flyway.getConfiguration().getIgnoreMigrationPatterns()));
         ignored.add(ValidatePattern.fromPattern(PackingSwitch.MARK_PATTERN));
         Schema.migrate(
                 Flyway.configure()

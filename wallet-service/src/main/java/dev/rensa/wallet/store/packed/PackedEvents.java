@@ -85,7 +85,9 @@ public final class PackedEvents {
         Long before = payment.optionalNumber("resets_before");
         joined.put("resets", before == null ? resets(payment.text("network")) : before);
         String raw = payment.optionalText("raw");
-        if (raw != null && payment.optionalText("operations") != null && (state.equals("mined") || state.equals("final"))) {
+        if (raw != null
+                && payment.optionalText("operations") != null
+                && (state.equals("mined") || state.equals("final"))) {
             joined.put("mined", raw);
         }
         return payment.with(joined);
@@ -93,7 +95,8 @@ public final class PackedEvents {
 
     private static long earlier(Event event, String order, String state) {
         return event.payment().events().stream()
-                .filter(other -> other.number(order) < event.row().number(order) && other.text("state").equals(state))
+                .filter(other -> other.number(order) < event.row().number(order)
+                        && other.text("state").equals(state))
                 .count();
     }
 

@@ -24,7 +24,8 @@ public record PackedPayment(PaymentKind kind, PackedRow row, List<PackedRow> eve
 
     /** Eight bytes of a hash. Two values can share them, so readers check the rows that they find. Never changes. */
     public static long fingerprint(String value) {
-        return ByteBuffer.wrap(Sha256.hash(value.getBytes(StandardCharsets.UTF_8))).getLong();
+        return ByteBuffer.wrap(Sha256.hash(value.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
     }
 
     /** Orders payments by height and position. A reward has the position -1. */

@@ -15,7 +15,10 @@ public record PackedRow(Map<String, Object> values) implements Row {
 
     /** The columns that any of the rows has a value in. */
     static List<String> columnsOf(List<PackedRow> rows) {
-        return rows.stream().flatMap(row -> row.values.keySet().stream()).distinct().toList();
+        return rows.stream()
+                .flatMap(row -> row.values.keySet().stream())
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.rensa.wallet.store.packed;
 
-import dev.rensa.protocol.transaction.Transaction;
 import static dev.rensa.wallet.store.packed.PackedPayment.fingerprint;
 import static dev.rensa.wallet.store.packed.PaymentKind.TRANSFER;
 
+import dev.rensa.protocol.transaction.Transaction;
 import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ public final class PackedTransfers {
 
     public PackedTransfers(Sql sql, Dialect dialect) {
         this.sql = sql;
- this.segments = new Segments(sql, dialect);
+        this.segments = new Segments(sql, dialect);
     }
 
     public Optional<PackedPayment> find(String id) throws SQLException {
@@ -38,7 +38,8 @@ public final class PackedTransfers {
     public List<PackedRow> byKeys(String network, String wallet, List<String> keys) throws SQLException {
         Set<String> wanted = Set.copyOf(keys);
         List<PackedPayment> found = new ArrayList<>();
-        for (List<Long> chunk : Sql.chunks(wanted.stream().map(PackedPayment::fingerprint).distinct().toList())) {
+        for (List<Long> chunk : Sql.chunks(
+                wanted.stream().map(PackedPayment::fingerprint).distinct().toList())) {
             // Only the index of keys has the sum, so no planner reads all transfers of the wallet.
             found.addAll(segments.select(
                     TRANSFER,
@@ -101,14 +102,19 @@ public final class PackedTransfers {
     }
 
     public String assetOf(AssetUse use) throws SQLException {
-        return segments.load(TRANSFER, List.of(use.entry())).getFirst().operations().getFirst().text("asset");
+        return segments.load(TRANSFER, List.of(use.entry()))
+                .getFirst()
+                .operations()
+                .getFirst()
+                .text("asset");
     }
 
     /** Leaves out payments that only have the same fingerprints. */
     private static List<PackedRow> rows(List<PackedPayment> found, String network, String column, String value) {
         return found.stream()
                 .map(PackedPayment::selected)
-                .filter(row -> row.text("network").equals(network) && row.text(column).equals(value))
+                .filter(row ->
+                        row.text("network").equals(network) && row.text(column).equals(value))
                 .toList();
     }
 }

@@ -126,7 +126,8 @@ final class PackingPass {
     private Map<String, List<PackedRow>> select(
             Sql sql, int part, String columns, String end, String network, List<String> ids) throws SQLException {
         return sql
-                .queryWithFreshPlan("SELECT " + columns + from(part, ids) + end, PackingPass::read, parameters(network, ids))
+                .queryWithFreshPlan(
+                        "SELECT " + columns + from(part, ids) + end, PackingPass::read, parameters(network, ids))
                 .stream()
                 .collect(Collectors.groupingBy(row -> row.text(idColumn(part))));
     }
@@ -150,7 +151,9 @@ final class PackingPass {
         for (int column = 1; column <= columns.getColumnCount(); column++) {
             Object value = row.getObject(column);
             if (value != null) {
-                values.put(columns.getColumnLabel(column), value instanceof Integer small ? (Object) small.longValue() : value);
+                values.put(
+                        columns.getColumnLabel(column),
+                        value instanceof Integer small ? (Object) small.longValue() : value);
             }
         }
         return new PackedRow(values);

@@ -47,7 +47,8 @@ public final class PackingSwitch {
         boolean isShared = dialect == Dialect.POSTGRESQL;
         sql.execute("CREATE INDEX " + (isShared ? "CONCURRENTLY " : "") + "IF NOT EXISTS " + EVENT_INDEX
                 + " ON received_event (payment_id)");
-        String interrupted = "SELECT 1 FROM pg_index WHERE indexrelid = '" + EVENT_INDEX + "'::regclass AND NOT indisvalid";
+        String interrupted =
+                "SELECT 1 FROM pg_index WHERE indexrelid = '" + EVENT_INDEX + "'::regclass AND NOT indisvalid";
         if (isShared && sql.number(interrupted) == 1) {
             sql.execute("REINDEX INDEX CONCURRENTLY " + EVENT_INDEX);
         }

@@ -105,7 +105,8 @@ final class SegmentFormat {
             List<PackedRow> rows = payment.parts().get(table);
             writeNumber(out, rows.size());
             for (PackedRow row : rows) {
-                columns.get(table).forEach(column -> writeValue(out, column, row.values().get(column)));
+                columns.get(table)
+                        .forEach(column -> writeValue(out, column, row.values().get(column)));
             }
         }
         return out.toByteArray();
@@ -136,7 +137,8 @@ final class SegmentFormat {
                 out.write(NUMBER);
                 writeNumber(out, number);
             }
-            case String text when column.equals(BASE64_COLUMN) -> {
+            case String text
+            when column.equals(BASE64_COLUMN) -> {
                 out.write(BASE64);
                 writeBytes(out, Base64.getDecoder().decode(text));
             }

@@ -82,8 +82,10 @@ public final class Segments {
 
     List<Entry> entriesOf(PaymentKind kind, Collection<String> ids) throws SQLException {
         List<Entry> entries = new ArrayList<>();
-        for (List<byte[]> chunk : Sql.chunks(
-                ids.stream().filter(PackedPayment::isId).map(PackedPayment::indexed).toList())) {
+        for (List<byte[]> chunk : Sql.chunks(ids.stream()
+                .filter(PackedPayment::isId)
+                .map(PackedPayment::indexed)
+                .toList())) {
             entries.addAll(entries(kind, "id IN " + Sql.placeholders(chunk.size()), chunk));
         }
         return entries;
@@ -155,7 +157,11 @@ public final class Segments {
 
     /** Unpacks the payments of a network in blocks above a height. */
     public void unpackAbove(PaymentKind kind, String network, long height) throws SQLException {
-        unpackWhere(kind, "network = ? AND place >= ?", PackedPayment.fingerprint(network), PackedPayment.placeAbove(height));
+        unpackWhere(
+                kind,
+                "network = ? AND place >= ?",
+                PackedPayment.fingerprint(network),
+                PackedPayment.placeAbove(height));
     }
 
     public void unpackNetwork(String network) throws SQLException {
@@ -171,7 +177,9 @@ public final class Segments {
     private void unpackWhere(PaymentKind kind, String condition, Object... parameters) throws SQLException {
         lock();
         unpack(sql.queryWithFreshPlan(
-                "SELECT DISTINCT segment FROM " + kind.index() + " WHERE " + condition, row -> row.getInt(1), parameters));
+                "SELECT DISTINCT segment FROM " + kind.index() + " WHERE " + condition,
+                row -> row.getInt(1),
+                parameters));
     }
 
     /** The caller has the lock. */
@@ -181,7 +189,11 @@ public final class Segments {
             PaymentKind kind = payments.getFirst().kind();
             for (String table : kind.tables()) {
                 int part = kind.tables().indexOf(table);
-                insert(table, payments.stream().flatMap(payment -> payment.parts().get(part).stream()).toList());
+                insert(
+                        table,
+                        payments.stream()
+                                .flatMap(payment -> payment.parts().get(part).stream())
+                                .toList());
             }
             sql.batch(
                     "DELETE FROM " + kind.index() + " WHERE id = ? AND segment = ?",

@@ -1,11 +1,9 @@
 package dev.rensa.wallet.store.search;
 
-import java.util.HexFormat;
 import static dev.rensa.wallet.store.packed.PackedPayment.fingerprint;
 
 import dev.rensa.protocol.asset.AssetId;
 import dev.rensa.protocol.crypto.PublicKey;
-
 import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.books.PaymentFilter;
 import dev.rensa.wallet.received.ReceivedPayment;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -56,17 +55,17 @@ public final class PackedSearch {
     }
 
     /** The transfers with the highest ids below one. */
-    public List<PackedPayment> transfers(@Nullable String idempotencyKey, String below, @Nullable String last, int limit)
-            throws SQLException {
+    public List<PackedPayment> transfers(
+            @Nullable String idempotencyKey, String below, @Nullable String last, int limit) throws SQLException {
         if (!wantsFinal()) {
             return List.of();
         }
         require("request_key", idempotencyKey);
         String start = TransferId.lowestAt(filter.period().fromMillis()).value();
         String first = last == null ? start : Collections.max(List.of(start, last));
-        String end = Collections.min(List.of(below, TransferId.lowestAt(filter.period().untilMillis()).value()));
-        Supplier<Conditions> range = () ->
-                new Conditions().and("id >= ? AND id < ?", bound(first), bound(end));
+        String end = Collections.min(List.of(
+                below, TransferId.lowestAt(filter.period().untilMillis()).value()));
+        Supplier<Conditions> range = () -> new Conditions().and("id >= ? AND id < ?", bound(first), bound(end));
         return load(page(range, limit));
     }
 
@@ -86,7 +85,8 @@ public final class PackedSearch {
         // As in ReceivedSearch, all payments of a period are read only if a page needs their exact places.
         long top = before == null && hasManyLater() ? edge("MAX(place)", "", Long.MIN_VALUE) : highest;
         boolean hasStart = filter.period().hasStart();
-        long earliest = hasStart ? Math.max(lowest, edge("place", " ORDER BY block_at LIMIT 1", Long.MAX_VALUE)) : lowest;
+        long earliest =
+                hasStart ? Math.max(lowest, edge("place", " ORDER BY block_at LIMIT 1", Long.MAX_VALUE)) : lowest;
         List<Entry> entries = page(() -> range(earliest, top, before), limit);
         if (entries.size() == limit || earliest == lowest) {
             return load(entries);
@@ -127,18 +127,27 @@ public final class PackedSearch {
         Conditions where = inPeriod().and("place BETWEEN ? AND ?", lowest, highest);
         return before == null
                 ? where
-                : where.and("(place <> ? OR id < ?)", place(before), PackedPayment.indexed(before.id().toHex()));
+                : where.and(
+                        "(place <> ? OR id < ?)",
+                        place(before),
+                        PackedPayment.indexed(before.id().toHex()));
     }
 
     private Conditions inPeriod() {
         return new Conditions()
-                .ifGiven("block_at >= ?", filter.period().hasStart() ? filter.period().fromMillis() : null)
-                .ifGiven("block_at < ?", filter.period().hasEnd() ? filter.period().untilMillis() : null);
+                .ifGiven(
+                        "block_at >= ?",
+                        filter.period().hasStart() ? filter.period().fromMillis() : null)
+                .ifGiven(
+                        "block_at < ?",
+                        filter.period().hasEnd() ? filter.period().untilMillis() : null);
     }
 
     private boolean hasManyLater() throws SQLException {
         return filter.period().hasEnd()
-                && !reader.hasFew(by("time"), new Conditions().and("block_at >= ?", filter.period().untilMillis()));
+                && !reader.hasFew(
+                        by("time"),
+                        new Conditions().and("block_at >= ?", filter.period().untilMillis()));
     }
 
     /** A place from the period's part of the index of times. */
@@ -152,8 +161,12 @@ public final class PackedSearch {
     }
 
     private List<Entry> page(Supplier<Conditions> range, int limit) throws SQLException {
-        List<Long> wallets = filter.wallets().stream().map(PackedPayment::fingerprint).distinct().toList();
-        String column = SELECTIVE.stream().filter(terms::containsKey).findFirst().orElse(null);
+        List<Long> wallets = filter.wallets().stream()
+                .map(PackedPayment::fingerprint)
+                .distinct()
+                .toList();
+        String column =
+                SELECTIVE.stream().filter(terms::containsKey).findFirst().orElse(null);
         if (wallets.isEmpty()) {
             String all = kind == PaymentKind.RECEIVED
                     ? by("place")
@@ -162,7 +175,8 @@ public final class PackedSearch {
         }
         String among = "wallet IN " + Sql.placeholders(wallets.size());
         if (column != null
-                && (column.equals("request_key") || !reader.hasFew(by("wallet"), new Conditions().and(among, wallets)))) {
+                && (column.equals("request_key")
+                        || !reader.hasFew(by("wallet"), new Conditions().and(among, wallets)))) {
             return query(by(column), range.get().and(among, wallets), limit);
         }
         List<Entry> entries = new ArrayList<>();
@@ -170,7 +184,10 @@ public final class PackedSearch {
             entries.addAll(query(by("wallet"), range.get().and("wallet = ?", wallet), limit));
         }
         Comparator<Entry> order = Comparator.comparingLong(entry -> kind == PaymentKind.RECEIVED ? entry.place() : 0);
-        return entries.stream().sorted(order.thenComparing(Entry::id).reversed()).limit(limit).toList();
+        return entries.stream()
+                .sorted(order.thenComparing(Entry::id).reversed())
+                .limit(limit)
+                .toList();
     }
 
     private List<Entry> query(String from, Conditions where, int limit) throws SQLException {
@@ -193,7 +210,8 @@ public final class PackedSearch {
     private List<PackedPayment> load(List<Entry> entries) throws SQLException {
         return segments.load(kind, entries).stream()
                 .filter(payment -> payment.terms().entrySet().containsAll(terms.entrySet()))
-                .filter(payment -> filter.wallets().isEmpty() || filter.wallets().contains(payment.row().text("wallet_id")))
+                .filter(payment -> filter.wallets().isEmpty()
+                        || filter.wallets().contains(payment.row().text("wallet_id")))
                 .toList();
     }
 }

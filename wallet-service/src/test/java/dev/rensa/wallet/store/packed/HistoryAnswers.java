@@ -53,14 +53,19 @@ final class HistoryAnswers {
         transfers.forEach(transfer -> all.ask(transfer, any));
         received.forEach(payment -> all.put(all.lists.findReceived(network, payment.id()), payment.id()));
         BookPeriod period = new BookPeriod(
-                received.get(received.size() - 2).blockAtMillis(), received.get(1).blockAtMillis(), ZoneOffset.UTC);
-        for (List<String> wallets : List.of(List.<String>of(), List.of(received.getFirst().wallet().value()))) {
+                received.get(received.size() - 2).blockAtMillis(),
+                received.get(1).blockAtMillis(),
+                ZoneOffset.UTC);
+        for (List<String> wallets :
+                List.of(List.<String>of(), List.of(received.getFirst().wallet().value()))) {
             for (AssetChoice assets : List.of(AssetChoice.COINS, AssetChoice.EVERYTHING, AssetChoice.only(asset))) {
                 all.pages(all.filter(wallets, assets, null, null, BookPeriod.ALWAYS), null);
             }
             all.pages(all.filter(wallets, AssetChoice.EVERYTHING, "tea", null, BookPeriod.ALWAYS), null);
             all.pages(all.filter(wallets, AssetChoice.EVERYTHING, null, other, BookPeriod.ALWAYS), null);
-            all.pages(all.filter(wallets, AssetChoice.EVERYTHING, null, null, period), received.getFirst().recipient());
+            all.pages(
+                    all.filter(wallets, AssetChoice.EVERYTHING, null, null, period),
+                    received.getFirst().recipient());
         }
         for (String cursor : List.of("0", "01z", "02", transfers.get(1).id().value() + "0")) {
             all.put(all.lists.transfers(any, null, false, new TransferId(cursor), PAGE), "before", cursor);
@@ -68,11 +73,14 @@ final class HistoryAnswers {
         all.events(TransferFeed.Filter.ALL);
         all.events(new TransferFeed.Filter(null, null, Set.of(NoticeType.values())));
         all.events(new TransferFeed.Filter(
-                received.getFirst().wallet(), null, Set.of(NoticeType.RECEIVED_FINAL, NoticeType.ASSET_TRANSFER_MINED)));
+                received.getFirst().wallet(),
+                null,
+                Set.of(NoticeType.RECEIVED_FINAL, NoticeType.ASSET_TRANSFER_MINED)));
         return all.answers;
     }
 
-    private PaymentFilter filter(List<String> wallets, AssetChoice assets, String memo, PublicKey other, BookPeriod period) {
+    private PaymentFilter filter(
+            List<String> wallets, AssetChoice assets, String memo, PublicKey other, BookPeriod period) {
         return new PaymentFilter(network, wallets, assets, memo, null, other, period);
     }
 
@@ -100,7 +108,8 @@ final class HistoryAnswers {
         List<Transfer> sent = new ArrayList<>();
         List<ReceivedPayment> received = new ArrayList<>();
         for (int size = 0; sent.size() == size; size += PAGE) {
-            sent.addAll(lists.transfers(filter, null, true, size == 0 ? null : sent.getLast().id(), PAGE));
+            sent.addAll(lists.transfers(
+                    filter, null, true, size == 0 ? null : sent.getLast().id(), PAGE));
         }
         for (int size = 0; received.size() == size; size += PAGE) {
             received.addAll(lists.received(filter, account, size == 0 ? null : received.getLast(), PAGE));

@@ -59,10 +59,10 @@ class PackedHistoryTest {
     }
 
     TestDatabase withoutTables(Path folder) {
- return TestDatabase.sqlite(folder);
- }
+        return TestDatabase.sqlite(folder);
+    }
 
- @BeforeEach
+    @BeforeEach
     void open() {
         home = database(directory);
         wallet = new WalletBench(home, directory, chain, List.of(new FakeNode("a", chain)));
@@ -88,7 +88,9 @@ class PackedHistoryTest {
 
         Packing.finish(database);
 
-        assertThat(count("transfer")).as("two lines of a payout, and two operations").isEqualTo(3);
+        assertThat(count("transfer"))
+                .as("two lines of a payout, and two operations")
+                .isEqualTo(3);
         assertThat(count("received_payment")).isEqualTo(1);
         assertThat(answers()).containsExactlyInAnyOrderEntriesOf(answers);
         assertThat(Rows.of(database)).isEqualTo(rows);
@@ -104,7 +106,8 @@ class PackedHistoryTest {
     void shouldPayAPackedRequestOnceAndAgainOnlyIfTheChainLosesIt() {
         long before = chain.height();
         List<Transfer> paid = pay(0, 5);
-        assertThat(new HistoryPacker(database, Duration.ofHours(1), Clock.systemUTC()).step()).isTrue();
+        assertThat(new HistoryPacker(database, Duration.ofHours(1), Clock.systemUTC()).step())
+                .isTrue();
         assertThat(count("packed_transfer")).as("too young").isZero();
         wallet.packAtOnce();
         wallet.round();
@@ -132,13 +135,20 @@ class PackedHistoryTest {
         chain.mine(2);
 
         wallet.lookUntil(() -> wallet.current(former).isOfFormerChain());
-        assertThat(wallet.pay(faucet, shop.key(), 5, "order 1").join().transfer().id()).isNotEqualTo(former.id());
+        assertThat(wallet.pay(faucet, shop.key(), 5, "order 1")
+                        .join()
+                        .transfer()
+                        .id())
+                .isNotEqualTo(former.id());
     }
 
     @Test
     void shouldShutOlderVersionsOutWhileAnythingIsPacked() {
         pay(0, 1);
-        Flyway older = Flyway.configure().dataSource(home.source()).ignoreMigrationPatterns("*:future").load();
+        Flyway older = Flyway.configure()
+                .dataSource(home.source())
+                .ignoreMigrationPatterns("*:future")
+                .load();
         database.update(OLDER_REPLICA);
         Packing.finish(database);
         assertThat(count("packed_segment")).as("beside an older replica").isZero();

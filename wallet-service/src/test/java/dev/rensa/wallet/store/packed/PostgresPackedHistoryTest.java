@@ -1,10 +1,10 @@
 package dev.rensa.wallet.store.packed;
 
 import dev.rensa.fixture.TestPostgres;
-import org.postgresql.ds.PGSimpleDataSource;
 import dev.rensa.wallet.fixture.TestDatabase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("postgres")
 class PostgresPackedHistoryTest extends PackedHistoryTest {

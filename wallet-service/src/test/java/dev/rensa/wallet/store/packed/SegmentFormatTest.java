@@ -10,10 +10,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SegmentFormatTest {
-    private static final String FROZEN = "eJzj4EnMzS/NK2HgyE3NzWdgyUxhEMkvSC1KLMnMzytmYOFKTiwtTmVgK04tZGBgUOBCAwwMa5iYGP/9hwJGJoFnm1c8m9au" + "YMAnZBJWMWvPPT4FRydnF1c3LkZl1/ROHoUP82c0KHDcW7vvPQMDEzYDGViYRIoz0/NSUxQSixWwKGC8QYQKoFu50QADwwNG" + "Jsb/CLeCHYCpipmDgZGJGdUOTFXorsCqggEAO8BKMg==";
+    private static final String FROZEN =
+            "eJzj4EnMzS/NK2HgyE3NzWdgyUxhEMkvSC1KLMnMzytmYOFKTiwtTmVgK04tZGBgUOBCAwwMa5iYGP/9hwJGJoFnm1c8m9au"
+                    + "YMAnZBJWMWvPPT4FRydnF1c3LkZl1/ROHoUP82c0KHDcW7vvPQMDEzYDGViYRIoz0/NSUxQSixWwKGC8QYQKoFu50QADwwNG"
+                    + "Jsb/CLeCHYCpipmDgZGJGdUOTFXorsCqggEAO8BKMg==";
 
     private static final List<PackedPayment> PAYMENTS = List.of(
-            payment("0a".repeat(16), Map.of("memo", "注文 0123456789abcde ABCDEF0123456789 😀 deadbeef", "amount", Long.MAX_VALUE)),
+            payment(
+                    "0a".repeat(16),
+                    Map.of("memo", "注文 0123456789abcde ABCDEF0123456789 😀 deadbeef", "amount", Long.MAX_VALUE)),
             payment("0b".repeat(16), Map.of("memo", "", "amount", Long.MIN_VALUE, "operations", "AAECAw==")));
 
     private static PackedPayment payment(String id, Map<String, Object> values) {
@@ -24,8 +29,10 @@ class SegmentFormatTest {
 
     @Test
     void shouldReadWhatItWritesAndWhatItHasEverWritten() throws IOException {
-        for (byte[] segment : List.of(SegmentFormat.encode(PAYMENTS), Base64.getDecoder().decode(FROZEN))) {
-            assertThat(SegmentFormat.decode(PaymentKind.TRANSFER, segment, _ -> true)).isEqualTo(PAYMENTS);
+        for (byte[] segment :
+                List.of(SegmentFormat.encode(PAYMENTS), Base64.getDecoder().decode(FROZEN))) {
+            assertThat(SegmentFormat.decode(PaymentKind.TRANSFER, segment, _ -> true))
+                    .isEqualTo(PAYMENTS);
         }
         assertThat(PackedPayment.fingerprint("abc")).isEqualTo(0xba7816bf8f01cfeaL);
     }

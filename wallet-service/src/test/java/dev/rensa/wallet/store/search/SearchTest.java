@@ -1,9 +1,5 @@
 package dev.rensa.wallet.store.search;
 
-import java.util.Comparator;
-import dev.rensa.wallet.store.packed.PackedPayment;
-import dev.rensa.wallet.store.packed.PaymentKind;
-import dev.rensa.wallet.store.packed.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rensa.protocol.asset.AssetId;
@@ -28,6 +24,9 @@ import dev.rensa.wallet.store.JdbcPaymentLists;
 import dev.rensa.wallet.store.JdbcWalletStore;
 import dev.rensa.wallet.store.WalletDatabase;
 import dev.rensa.wallet.store.books.JdbcBookStore;
+import dev.rensa.wallet.store.packed.PackedPayment;
+import dev.rensa.wallet.store.packed.PaymentKind;
+import dev.rensa.wallet.store.packed.Segments;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -35,6 +34,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;

@@ -1,0 +1,5 @@
+/// (p) Bytes on the disk for each payment and each block.
+@NullMarked
+package dev.rensa.bench.disk;
+
+import org.jspecify.annotations.NullMarked;
