@@ -74,7 +74,7 @@ public final class Bench {
             case 'b' -> new SyncBench(report, work).run(options.transfers(), options.accounts(), options.peers());
             case 'c' -> options.nodes().forEach(nodes -> PropagationBench.run(report, nodes, options.blockBytes()));
             case 'd' -> {
-                StoreBench stores = new StoreBench(report, work);
+                StoreBench stores = new StoreBench(report, work, options.seconds());
                 stores.runEmpty();
                 options.storeBlocks().forEach(stores::runBlocks);
                 options.storeAccounts().forEach(stores::runAccounts);

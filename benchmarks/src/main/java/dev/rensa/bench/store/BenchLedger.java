@@ -1,8 +1,10 @@
 package dev.rensa.bench.store;
 
 import dev.rensa.node.chain.Chain;
+import dev.rensa.node.chain.ProofOfWork;
 import dev.rensa.node.chain.block.BlockOutcome;
 import dev.rensa.node.chain.block.HeaderTemplate;
+import dev.rensa.node.chain.state.BackgroundWork;
 import dev.rensa.node.mining.BlockDraft;
 import dev.rensa.node.mining.BlockTemplate;
 import dev.rensa.node.mining.NonceSearch;
@@ -33,9 +35,13 @@ public final class BenchLedger implements AutoCloseable {
      * @param dataDirectory the node's {@code rensa.data-dir}
      */
     public BenchLedger(Path dataDirectory, Genesis genesis, PublicKey miner) {
+        this(dataDirectory, genesis, miner, BackgroundWork.AT_ONCE);
+    }
+
+    BenchLedger(Path dataDirectory, Genesis genesis, PublicKey miner, BackgroundWork roots) {
         // Not synced: the store is created again if a crash damages it.
         this.storage = RocksStorage.open(dataDirectory.resolve("chain"), false);
-        this.chain = Chain.open(genesis, storage, MAX_REORGANISATION);
+        this.chain = Chain.open(genesis, storage, MAX_REORGANISATION, roots, new ProofOfWork(genesis));
         this.miner = miner;
     }
 

@@ -28,13 +28,15 @@ public final class ChainFiles {
         }
     }
 
-    /** Copies a folder with all that is in it. */
+    /** Copies a folder within one file system. RocksDB never changes its tables, so links replace their copies. */
     public static void copy(Path from, Path to) {
         try (var files = Files.walk(from)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path target = to.resolve(from.relativize(file));
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(target);
+                } else if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
+                    Files.createLink(target, file);
                 } else {
                     Files.copy(file, target);
                 }

@@ -55,7 +55,7 @@ public final class TransferMaker {
                 .toList();
     }
 
-    private Transaction unsigned(long number) {
+    Transaction unsigned(long number) {
         byte[] filler = new byte[SIGNATURE_WORDS * Sha256.LENGTH];
         for (int word = 0; word < SIGNATURE_WORDS; word++) {
             System.arraycopy(hash("filler", number + word), 0, filler, word * Sha256.LENGTH, Sha256.LENGTH);
