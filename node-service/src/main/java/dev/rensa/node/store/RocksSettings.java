@@ -9,6 +9,7 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.ReadOptions;
@@ -19,6 +20,15 @@ import org.rocksdb.WriteOptions;
 final class RocksSettings implements AutoCloseable {
     /** Decompressed blocks, indexes and filters of all tables together. */
     private static final long BLOCK_CACHE_BYTES = 48L << 20;
+
+    /**
+     * Four shards of 12 MiB. Files of earlier versions have one filter of up to 2 MiB each. A shard that is smaller than
+     * such a filter cannot keep it, and every look-up then reads the whole filter again.
+     */
+    private static final int BLOCK_CACHE_SHARD_BITS = 2;
+
+    /** Indexes and filters keep up to this share of the cache, however much data is read. */
+    private static final double INDEX_SHARE = 0.75;
 
     /** The total size of the write buffers of all tables. */
     private static final long MEMTABLE_BYTES = 48L << 20;
@@ -36,8 +46,11 @@ final class RocksSettings implements AutoCloseable {
     /** Ten bits per key: one look-up in a hundred of a key that is not there reads a block. */
     private static final double BLOOM_BITS_PER_KEY = 10;
 
+    /** 320 KiB, about ten bits per account. Most accounts of a large ledger are not in the write buffer. */
+    private static final double MEMTABLE_FILTER_SHARE = 0.02;
+
     private final Deque<AutoCloseable> natives = new ArrayDeque<>();
-    private final Cache cache = keep(new LRUCache(BLOCK_CACHE_BYTES));
+    private final Cache cache = keep(new LRUCache(BLOCK_CACHE_BYTES, BLOCK_CACHE_SHARD_BITS, false, INDEX_SHARE));
     private final BloomFilter bloom = keep(new BloomFilter(BLOOM_BITS_PER_KEY, false));
 
     DBOptions database() {
@@ -82,12 +95,10 @@ final class RocksSettings implements AutoCloseable {
         ColumnFamilyOptions options = keep(new ColumnFamilyOptions())
                 .setWriteBufferSize(MEMTABLE_BYTES_PER_COLUMN)
                 .setCompressionType(compression(column))
-                .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(cache)
-                        .setFilterPolicy(bloom)
-                        .setCacheIndexAndFilterBlocks(true)
-                        .setPinL0FilterAndIndexBlocksInCache(true)
-                        .setFormatVersion(5));
+                .setTableFormatConfig(tableFormat());
+        if (column == Column.ACCOUNTS) {
+            options.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE);
+        }
         if (column == Column.BODIES || column == Column.UNDO) {
             options.setEnableBlobFiles(true)
                     .setMinBlobSize(MIN_BLOB_BYTES)
@@ -95,6 +106,21 @@ final class RocksSettings implements AutoCloseable {
                     .setEnableBlobGarbageCollection(true);
         }
         return options;
+    }
+
+    /**
+     * Indexes and filters are split into blocks of 4 KiB. They grow with the chain and one day exceed the cache. A miss
+     * then reads one block, and not megabytes. Each file names its own layout, so earlier versions read these files too.
+     */
+    private BlockBasedTableConfig tableFormat() {
+        return new BlockBasedTableConfig()
+                .setBlockCache(cache)
+                .setFilterPolicy(bloom)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setCacheIndexAndFilterBlocks(true)
+                .setPinL0FilterAndIndexBlocksInCache(true)
+                .setFormatVersion(5);
     }
 
     /** Hashes and keys do not compress. Values with integers and text do. */
