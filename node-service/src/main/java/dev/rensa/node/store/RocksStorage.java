@@ -170,10 +170,7 @@ public final class RocksStorage implements ChainStorage {
                 options.setIterateUpperBound(bound);
             }
             try (RocksIterator iterator = database.newIterator(family(column), options)) {
-                iterator.seek(from);
-                while (iterator.isValid() && inspector.visit(iterator.key(), iterator.value())) {
-                    iterator.next();
-                }
+                new RowReader(iterator).visitFrom(from, inspector);
                 iterator.status();
             }
         }
@@ -310,7 +307,8 @@ public final class RocksStorage implements ChainStorage {
         private final ReadOptions options;
 
         HeldSnapshot(Snapshot snapshot) {
-            this(snapshot, new ReadOptions().setSnapshot(snapshot));
+            // State roots and downloads read each row once. They must not push the writer's rows out of the cache.
+            this(snapshot, new ReadOptions().setSnapshot(snapshot).setFillCache(false));
         }
 
         private HeldSnapshot(Snapshot snapshot, ReadOptions options) {

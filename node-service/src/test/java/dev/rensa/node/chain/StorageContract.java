@@ -6,8 +6,10 @@ import dev.rensa.node.chain.storage.ChainStorage;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.StorageBatch;
 import dev.rensa.node.chain.storage.StorageSnapshot;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,24 @@ public abstract class StorageContract {
         });
 
         assertThat(seen).containsExactly(FIRST, SECOND);
+    }
+
+    @Test
+    void shouldScanShortAndLongRowsWhole() {
+        List<byte[]> rows = Stream.of("a", "b".repeat(128), "c".repeat(129), "d")
+                .map(text -> text.getBytes(StandardCharsets.US_ASCII))
+                .toList();
+        StorageBatch batch = new StorageBatch();
+        rows.forEach(row -> batch.put(Column.META, row, row));
+        storage.commit(batch);
+
+        List<byte[]> seen = new ArrayList<>();
+        storage.scan(Column.META, new byte[0], null, (key, value) -> {
+            assertThat(value).isEqualTo(key);
+            seen.add(key);
+        });
+
+        assertThat(seen).containsExactlyElementsOf(rows);
     }
 
     @Test
