@@ -17,16 +17,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Serves the accounts of the two newest committed states to any peer. Every request gets a response, in order, even if
- * it is empty. Writer thread only.
+ * Serves the accounts of the two newest committed states to any peer, and of older ones that peers still download. Every
+ * request gets a response, in order, even if it is empty. Writer thread only.
  */
 public final class SnapshotServer {
 
     private final ChainView chain;
+    private final HeldStates held;
     private final AnswersInOrder answers;
 
     public SnapshotServer(ChainView chain, Timers timers, BackgroundWork work) {
         this.chain = chain;
+        this.held = new HeldStates(timers);
         this.answers = new AnswersInOrder(
                 timers, work::compute, (link, request, briefly) -> Optional.of(answer(request, briefly)));
     }
@@ -37,9 +39,16 @@ public final class SnapshotServer {
 
     /** Takes a {@link Message.GetStateRoots} or a {@link Message.GetStateChunk}. */
     public void asked(PeerLink link, Message request) {
+        find(blockOf(request)).ifPresent(held::requested);
         if (!answers.offer(link, request, _ -> true)) {
             AnswersInOrder.refuse(link);
         }
+    }
+
+    private static BlockHash blockOf(Message request) {
+        return request instanceof Message.GetStateChunk chunk
+                ? chunk.block()
+                : ((Message.GetStateRoots) request).block();
     }
 
     private Message answer(Message request, boolean briefly) {
@@ -67,7 +76,8 @@ public final class SnapshotServer {
         return chain.committedStates().stream()
                 .map(CommittedState::state)
                 .filter(state -> state.block().equals(block))
-                .findFirst();
+                .findFirst()
+                .or(() -> held.find(block));
     }
 
     /** Whole buckets, or a part of the first where that is large; empty if the state is not kept any more. */

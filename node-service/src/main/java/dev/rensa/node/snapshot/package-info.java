@@ -36,6 +36,10 @@
 /// the node rebuilds these states in the background from its undo records and checks each against its stored
 /// root. Otherwise a joining node could not start after all peers restarted together. The rebuild undoes at
 /// most 200,000 account changes.
+///
+/// **A download keeps its state.** With fast blocks, a download can outlast several checkpoints. Changing
+/// to each newer state would never end, because most buckets differ. A node therefore keeps up to four states
+/// while peers request them, each for two hours at most.
 @NullMarked
 package dev.rensa.node.snapshot;
 

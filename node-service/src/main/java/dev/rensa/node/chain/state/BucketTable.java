@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored bucket roots. There are 256 pages for the last computed state. Each later batch that changed accounts adds
- * a row with the buckets that it touched first. A root is up to date unless a row lists its bucket.
+ * The stored bucket roots. There are 256 pages for a recent computed state. Each later batch that changed accounts adds
+ * a row with the buckets that it touched first since a checkpoint. A root is up to date unless a row lists its bucket.
  */
 public final class BucketTable {
     private static final int PAGE_KEY_BYTES = 1;

@@ -40,7 +40,7 @@ public final class CheckpointState {
     /** Buckets that were found to be large, so that they are not read again. Guarded by {@link #large}. */
     private final BitSet foundLarge = new BitSet();
 
-    /** The number of current readers, plus the node itself while it keeps the state. Guarded by this. */
+    /** The number of readers and holds, plus the node itself while it keeps the state. Guarded by this. */
     private int users = 1;
 
     /**
@@ -166,17 +166,18 @@ public final class CheckpointState {
     }
 
     private <T> Optional<T> reading(Function<StorageReader, T> reading) {
-        if (!enter()) {
+        if (!hold()) {
             return Optional.empty();
         }
         try {
             return Optional.of(reading.apply(accounts));
         } finally {
-            leave();
+            release();
         }
     }
 
-    private synchronized boolean enter() {
+    /** Keeps the state readable until {@link #release}. Returns false if it is closed already. */
+    public synchronized boolean hold() {
         if (users == 0) {
             return false;
         }
@@ -184,14 +185,10 @@ public final class CheckpointState {
         return true;
     }
 
-    private synchronized void leave() {
+    /** Ends one {@link #hold}, or the node's own use. The last user closes the state. */
+    public synchronized void release() {
         if (--users == 0) {
             accounts.close();
         }
-    }
-
-    /** Releases the node's reference. The last reader closes the state. */
-    void retire() {
-        leave();
     }
 }

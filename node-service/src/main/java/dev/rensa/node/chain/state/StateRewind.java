@@ -80,7 +80,7 @@ final class StateRewind {
             walk();
             return found;
         } catch (StorageException e) {
-            found.forEach(CheckpointState::retire);
+            found.forEach(CheckpointState::release);
             throw e;
         } finally {
             snapshots.forEach(StorageSnapshot::close);

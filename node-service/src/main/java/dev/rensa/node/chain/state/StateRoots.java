@@ -24,13 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateRoots {
     /** States that stay readable: the two newest that a header commits to, and the one that waits for its header. */
-    static final int MAX_KEPT = 3;
+    public static final int MAX_KEPT = 3;
+
+    /**
+     * A few hundred payments change all pages of bucket roots, 2 MiB on a large ledger. More bytes than this are stored
+     * only once in {@link #MAX_ROWS} blocks. Until then the rows stay, and a restart hashes their buckets again.
+     */
+    static final int CHEAP_PAGES_BYTES = 64 << 10;
+
+    static final int MAX_ROWS = 1_000;
 
     private final ChainStorage storage;
     private final BackgroundWork work;
 
     /** The bucket roots of the last computed state. */
     private BucketRoots roots;
+
+    /** The bucket roots in the stored pages. */
+    private BucketRoots storedRoots;
 
     /** Buckets touched since the last snapshot. */
     private BitSet touched;
@@ -57,6 +68,7 @@ public final class StateRoots {
         this.work = work;
         BucketTable.Stored stored = BucketTable.load(storage);
         this.roots = stored.roots();
+        this.storedRoots = roots;
         this.touched = stored.touched();
         this.firstRow = stored.firstRow();
         this.nextRow = stored.nextRow();
@@ -127,19 +139,25 @@ public final class StateRoots {
         running = job;
         waiting = null;
         BucketRoots before = roots;
+        BucketRoots stored = storedRoots;
         work.run(() -> {
             BucketRoots after = before.with(StoredEntries.roots(job.state(), job.buckets()));
-            StorageBatch batch = new StorageBatch();
-            BucketTable.stagePages(before, after, batch);
-            return () -> finish(job, after, batch);
+            StorageBatch pages = new StorageBatch();
+            BucketTable.stagePages(stored, after, pages);
+            return () -> finish(job, after, pages);
         });
     }
 
-    private void finish(Job job, BucketRoots after, StorageBatch batch) {
-        BucketTable.deleteRows(firstRow, job.endRow(), batch);
+    private void finish(Job job, BucketRoots after, StorageBatch pages) {
+        boolean storesPages = job.endRow() - firstRow >= MAX_ROWS || pages.valueBytes() <= CHEAP_PAGES_BYTES;
+        StorageBatch batch = storesPages ? pages : new StorageBatch();
+        if (storesPages) {
+            BucketTable.deleteRows(firstRow, job.endRow(), batch);
+            firstRow = job.endRow();
+            storedRoots = after;
+        }
         batch.put(Column.STATE_ROOTS, job.block().toBytes(), after.stateRoot().toBytes());
         storage.commit(batch);
-        firstRow = job.endRow();
         roots = after;
         keep(new CheckpointState(job.block(), job.height(), after, job.state()));
         running = null;
@@ -155,6 +173,7 @@ public final class StateRoots {
     /** All accounts were replaced by those after a block, and stored with these roots. */
     public void restart(BlockHash block, long height, BucketRoots installed) {
         roots = installed;
+        storedRoots = installed;
         touched = new BitSet(BucketRoots.BUCKETS);
         firstRow = 0;
         nextRow = 0;
@@ -180,18 +199,18 @@ public final class StateRoots {
             newest.addLast(state);
             kept = List.copyOf(newest);
         } else {
-            state.retire();
+            state.release();
         }
     }
 
     /** A state that is as high or higher belongs to an abandoned branch. */
     private void keep(CheckpointState state) {
         while (!newest.isEmpty() && newest.getFirst().height() >= state.height()) {
-            newest.removeFirst().retire();
+            newest.removeFirst().release();
         }
         newest.addFirst(state);
         while (newest.size() > MAX_KEPT) {
-            newest.removeLast().retire();
+            newest.removeLast().release();
         }
         kept = List.copyOf(newest);
     }

@@ -73,6 +73,13 @@ public final class StorageBatch {
         return changes;
     }
 
+    /** The size of all new values. */
+    public long valueBytes() {
+        return changes.stream()
+                .mapToLong(change -> change.value == null ? 0 : change.value.length)
+                .sum();
+    }
+
     public boolean isEmpty() {
         return changes.isEmpty();
     }

@@ -21,6 +21,7 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.StateEntry;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
@@ -68,11 +69,7 @@ class StateRootTest {
                         random.nextInt(3) == 0 ? Account.EMPTY : new Account(Amount.ofMon(random.nextInt(50)), 1);
                 changes.put(PublicKey.of(bytes), account);
             }
-            StateStore store = new StateStore(storage, roots);
-            StorageBatch batch = new StorageBatch();
-            var buckets = store.stage(entries(changes), batch);
-            storage.commit(batch);
-            store.stored(entries(changes), buckets);
+            change(storage, roots, changes);
             accounts.putAll(changes);
             accounts.values().removeIf(Account::isEmpty);
             if (round % 3 == 2) {
@@ -84,6 +81,32 @@ class StateRootTest {
 
             assertThat(roots.find(block)).as("seed %d, round %d", seed, round).contains(ModelChain.stateRoot(accounts));
         }
+    }
+
+    @Test
+    void shouldStoreManyPagesRarelyAndStayRightAcrossARestart() {
+        InMemoryStorage storage = new InMemoryStorage();
+        SortedMap<PublicKey, Account> accounts = new TreeMap<>();
+        for (int bucket = 0; bucket < StateRoots.CHEAP_PAGES_BYTES / Hash.LENGTH; bucket++) {
+            accounts.put(key("%04x".formatted(bucket)), new Account(Amount.ofMon(1), 0));
+        }
+        StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        change(storage, roots, accounts);
+        roots.request(block(1), 1);
+        assertThat(BucketTable.load(storage).roots().stateRoot().toHex()).isEqualTo(EMPTY_ROOT);
+
+        StateRoots restarted = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        restarted.request(block(2), 2);
+        accounts.put(key("ffff"), new Account(Amount.ofMon(2), 0));
+        change(storage, restarted, accounts.tailMap(key("ffff")));
+        for (int row = 2; row < StateRoots.MAX_ROWS; row++) {
+            restarted.touched(new BitSet());
+        }
+        restarted.request(block(3), 3);
+
+        assertThat(restarted.find(block(2))).isEqualTo(roots.find(block(1)));
+        assertThat(BucketTable.load(storage).roots().stateRoot()).isEqualTo(ModelChain.stateRoot(accounts));
+        assertThat(BucketTable.load(storage).touched().isEmpty()).isTrue();
     }
 
     @Test
@@ -167,13 +190,17 @@ class StateRootTest {
     private static Hash computedRoot(SortedMap<PublicKey, Account> accounts) {
         InMemoryStorage storage = new InMemoryStorage();
         StateRoots roots = new StateRoots(storage, BackgroundWork.AT_ONCE);
+        change(storage, roots, accounts);
+        roots.request(block(1), 1);
+        return roots.find(block(1)).orElseThrow();
+    }
+
+    private static void change(InMemoryStorage storage, StateRoots roots, SortedMap<PublicKey, Account> accounts) {
         StateStore store = new StateStore(storage, roots);
         StorageBatch batch = new StorageBatch();
         var buckets = store.stage(entries(accounts), batch);
         storage.commit(batch);
         store.stored(entries(accounts), buckets);
-        roots.request(block(1), 1);
-        return roots.find(block(1)).orElseThrow();
     }
 
     private static List<StateEntry> entries(SortedMap<PublicKey, Account> accounts) {
