@@ -17,6 +17,9 @@ final class BlockBodies {
     /** Bytes of decoded blocks that are kept. A newly accepted block is connected, relayed and served right after. */
     private static final long MAX_CACHED_BYTES = 16L << 20;
 
+    /** A small block needs several times its size in memory, so the number of blocks is limited too. */
+    private static final int MAX_CACHED_BLOCKS = 2_048;
+
     private final ChainStorage storage;
 
     /** Guarded by itself; in the order of use. */
@@ -66,7 +69,7 @@ final class BlockBodies {
                 cachedBytes += block.size();
             }
             Iterator<Block> oldest = recent.values().iterator();
-            while (cachedBytes > MAX_CACHED_BYTES) {
+            while (cachedBytes > MAX_CACHED_BYTES || recent.size() > MAX_CACHED_BLOCKS) {
                 cachedBytes -= oldest.next().size();
                 oldest.remove();
             }

@@ -99,9 +99,13 @@ final class Ledger {
         return head;
     }
 
-    /** Height of the lowest block that can be the head again. There are no undo records below it. */
+    /**
+     * Height of the lowest block at which a branch may fork. A branch of a quorum network is never followed and needs no
+     * undo records. It must still reach the {@link Consensus}, which reports contradicting final blocks.
+     */
     long lowestReachable() {
-        return Math.max(undoFrom - 1, head.height() - maxReorganisationDepth);
+        long lowest = genesis.quorum().isPresent() ? baseHeight : undoFrom - 1;
+        return Math.max(lowest, head.height() - maxReorganisationDepth);
     }
 
     boolean isCanonical(HeaderRecord record) {
@@ -288,9 +292,7 @@ final class Ledger {
 
     /** Deletes a few undo records per block that no reorganisation can need, which limits their number. */
     private long dropOldUndo(long newHeight, StorageBatch batch) {
-        // After a crash the head may return to the last checkpoint, regardless of the limit.
-        long needed = Math.max(maxReorganisationDepth, genesis.checkpointInterval());
-        long wanted = Math.max(1, newHeight - needed + 1);
+        long wanted = Math.max(1, newHeight - undoRecordsNeeded() + 1);
         long kept = undoFrom;
         for (int dropped = 0; kept < wanted && dropped < DROPPED_PER_BLOCK; dropped++, kept++) {
             BlockHash old = canonicalHash(kept);
@@ -302,6 +304,17 @@ final class Ledger {
             batch.put(Column.META, UNDO_KEY, Records.height(kept));
         }
         return kept;
+    }
+
+    private long undoRecordsNeeded() {
+        long interval = genesis.checkpointInterval();
+        long depth = maxReorganisationDepth;
+        if (genesis.quorum().isPresent()) {
+            // Final blocks stay. Their records only rebuild the kept states after a restart.
+            depth = Math.min(depth, StateRoots.MAX_KEPT * Math.min(interval, depth));
+        }
+        // After a crash the head may return to the last checkpoint, regardless of the limit.
+        return Math.max(depth, interval);
     }
 
     /** Undoes the head block. */

@@ -13,7 +13,8 @@
 /// accepts what it gets.
 ///
 /// **Undo records live as long as a reorganisation can need them.** Connecting a block removes up to four older
-/// records, so a lowered `max-reorg-depth` takes effect in small steps.
+/// records, so a lowered `max-reorg-depth` takes effect in small steps. A quorum network keeps those of three
+/// checkpoint intervals, from which a restarted node rebuilds the states that it serves.
 ///
 /// **State roots are computed in the background.** At a checkpoint block the writer takes a snapshot of the
 /// store and continues. Another thread hashes the buckets that changed since the last checkpoint, and has a

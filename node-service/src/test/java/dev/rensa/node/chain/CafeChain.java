@@ -201,6 +201,12 @@ public final class CafeChain {
         return this;
     }
 
+    /** Offers the newest header of another node, with its certificate. */
+    HeaderOutcome offerHead(CafeChain source) {
+        consensus.offer(source.certificates.values());
+        return chain.acceptHeaders(List.of(source.chain.head().header()), source.nowMillis);
+    }
+
     /** Takes the blocks of another node above this one's head. */
     public CafeChain follow(CafeChain source) {
         takeHeaders(source);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rensa.node.chain.storage.Column;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.verdict.RejectionReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,24 @@ class UndoRecordsTest {
 
         assertThat(outcome).isInstanceOf(HeaderOutcome.Rejected.class);
         assertThat(raised.head().hash()).isEqualTo(blocks.getLast().hash());
+    }
+
+    @Test
+    void shouldKeepOnAQuorumNetworkOnlyWhatRebuildsItsStatesAndStillReportADeeperFork() {
+        new CafeChain(storage).story().growTo(23);
+        CafeChain other = new CafeChain(new InMemoryStorage()).story();
+        other.at("2026-03-01T00:00:00Z").growTo(7);
+
+        CafeChain restarted = new CafeChain(storage);
+
+        assertThat(Ledger.undoFrom(storage)).isEqualTo(12);
+        assertThat(restarted.chain().committedStates())
+                .extracting(committed -> committed.state().height())
+                .containsExactly(16L, 12L);
+        assertThat(restarted.offerHead(other))
+                .isInstanceOfSatisfying(
+                        HeaderOutcome.Rejected.class,
+                        it -> assertThat(it.rejection().reason()).isEqualTo(RejectionReason.CONTRADICTS_FINAL_BLOCK));
     }
 
     private Chain open(int maxReorganisationDepth) {
