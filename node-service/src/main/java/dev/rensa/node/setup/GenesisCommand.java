@@ -47,7 +47,14 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true)
 final class GenesisCommand implements Callable<Integer> {
 
-    private static final long CHECKPOINT_INTERVAL = 100;
+    /** Validators wait for a state root that is late. With ten million busy accounts, a root takes up to ten seconds. */
+    private static final long CHECKPOINT_MILLIS = 100_000;
+
+    private static final long MIN_CHECKPOINT_INTERVAL = 100;
+
+    /** A quiet network makes few blocks, and proves accounts only after one or two intervals. */
+    private static final long MAX_CHECKPOINT_INTERVAL = 1_000;
+
     private static final int SYMBOL_LETTERS = 4;
     private static final int OWNER_WORDS = 24;
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
@@ -261,7 +268,7 @@ final class GenesisCommand implements Callable<Integer> {
                     Duration.ofMinutes(10).toMillis(),
                     Amount.ZERO,
                     1,
-                    CHECKPOINT_INTERVAL,
+                    checkpointInterval(),
                     Block.MAX_TRANSACTION_BYTES / 2,
                     CoinOption.read("--minimum-fee", minimumFee),
                     copy.map(AccountCopy::allocations)
@@ -325,6 +332,11 @@ final class GenesisCommand implements Callable<Integer> {
             throw new SetupException("--supply must be more than 0.");
         }
         return coins;
+    }
+
+    private long checkpointInterval() {
+        long blocks = CHECKPOINT_MILLIS / intervalMillis;
+        return Math.clamp(blocks, MIN_CHECKPOINT_INTERVAL, MAX_CHECKPOINT_INTERVAL);
     }
 
     private String symbolOfName() {
