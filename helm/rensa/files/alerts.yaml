@@ -59,7 +59,9 @@ groups:
           description: It lacks votes that it may have cast, or its key is used by another process.
           runbook: docs/operations.md, RensaValidatorSilent
       - alert: RensaValidatorAbsent
-        expr: max by (namespace, rensa) (increase(rensa_quorum_slots_missed_total[15m])) > 10
+        # A busy network skips dozens of slots during one restart, so the skips must go on for some minutes.
+        expr: max by (namespace, rensa) (increase(rensa_quorum_slots_missed_total[5m])) > 3
+        for: 10m
         labels:
           severity: warning
         annotations:
