@@ -18,8 +18,11 @@ public final class SoakBench {
 
     private static final int VALIDATORS = 4;
 
-    /** The steady traffic between two rounds lasts this part of the run. */
-    private static final int PAUSES = 30;
+    /** A run has at most this many rounds, and a short one fewer, so that most of its time is steady traffic. */
+    private static final int MAX_ROUNDS = 30;
+
+    private static final int MIN_ROUNDS = 4;
+    private static final Duration WANTED_PAUSE = Duration.ofMinutes(1);
 
     /** Rounds that the compilers need, at least. They are printed, but not compared. */
     private static final int WARM_UP_ROUNDS = 2;
@@ -75,8 +78,9 @@ public final class SoakBench {
 
     private void run() {
         List<Sample> samples = new ArrayList<>();
-        while (samples.size() < WARM_UP_ROUNDS + 2 || elapsed().compareTo(plan.duration()) < 0) {
-            traffic.sendSteadily(plan.rate(), plan.duration().dividedBy(PAUSES));
+        long pauses = Math.clamp(plan.duration().dividedBy(WANTED_PAUSE), MIN_ROUNDS, MAX_ROUNDS);
+        while (samples.size() < MIN_ROUNDS || elapsed().compareTo(plan.duration()) < 0) {
+            traffic.sendSteadily(plan.rate(), plan.duration().dividedBy(pauses));
             samples.add(sample());
             print(samples.getLast());
         }
