@@ -180,7 +180,8 @@ public final class ChainIndexer {
             return true;
         }
         speed.count(batch);
-        boolean done = last.hash().equals(head.hash());
+        // The node may have made further blocks since its status.
+        boolean done = last.height() >= head.height();
         report(
                 done ? State.CURRENT : State.CATCHING_UP,
                 last.height(),

@@ -15,15 +15,20 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
  * Follows whatever node answers at one address: polls its status on request, and listens to its events while it is
- * reachable. Every event of a block triggers a poll, so a head is seen as it changes and not a second later.
+ * reachable. The event of a block triggers a poll, so a head is seen as it changes and not a second later.
  */
 final class NodeFollower implements AutoCloseable {
+
+    /** Blocks that follow each other more closely share a poll, which costs far more than their events. */
+    private static final long MIN_POLL_GAP_MILLIS = 250;
 
     private final ObservedNode client;
     private final StreamReader chainEvents;
@@ -81,9 +86,19 @@ final class NodeFollower implements AutoCloseable {
 
     /** Schedules a poll. Calls before it starts are combined into one. */
     void requestPoll() {
+        schedule(this::poll);
+    }
+
+    private void pollAfterGap() {
+        long leftMillis = view.lastSeenMillis() + MIN_POLL_GAP_MILLIS - clock.getAsLong();
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMillis, MIN_POLL_GAP_MILLIS)));
+        poll();
+    }
+
+    private void schedule(Runnable poll) {
         if (!closed.get() && pollQueued.compareAndSet(false, true)) {
             try {
-                executor.execute(this::poll);
+                executor.execute(poll);
             } catch (RejectedExecutionException e) {
                 // The explorer is stopping.
                 pollQueued.set(false);
@@ -153,7 +168,7 @@ final class NodeFollower implements AutoCloseable {
         switch (event) {
             case BlockConnected block -> {
                 listener.blockConnected(view, block);
-                requestPoll();
+                schedule(this::pollAfterGap);
             }
             case Reorganisation reorganisation -> {
                 listener.reorganised(view, reorganisation);

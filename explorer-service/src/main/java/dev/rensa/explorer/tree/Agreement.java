@@ -23,7 +23,7 @@ public record Agreement(
     public enum State {
         /** No node of the network can be reached. */
         NONE,
-        /** Every node has the same tip. */
+        /** Every node has the same tip, or keeps pace with a quorum network that makes several blocks per second. */
         ONE,
         /** All tips are on one chain, but some nodes lack its latest blocks. */
         LAGGING,
@@ -42,7 +42,7 @@ public record Agreement(
      * A node on a branch.
      *
      * @param nodeKey its identity
-     * @param behind blocks from its tip to the branch's
+     * @param behind blocks from its tip to the branch's; 0 while it keeps pace
      */
     public record Follower(String nodeKey, String name, long behind) {}
 

@@ -6,6 +6,7 @@ import dev.rensa.explorer.observe.NodeView.Report;
 import dev.rensa.explorer.tree.Agreement.Branch;
 import dev.rensa.explorer.tree.Agreement.Follower;
 import dev.rensa.explorer.tree.Agreement.State;
+import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.crypto.BlockHash;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,10 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the nodes' tips on the tree. Work decides which chain is best; height does not count. */
 final class AgreementJudge {
+
+    /** Nodes are asked at different moments. A fast network makes several blocks in between. */
+    private static final long PASSING_MILLIS = 1_000;
 
     private AgreementJudge() {}
 
@@ -33,14 +38,20 @@ final class AgreementJudge {
         if (reports.isEmpty()) {
             return Agreement.WITHOUT_NODES;
         }
+        Head best = reports.getFirst().head();
+        Set<String> current = nodes.stream()
+                .filter(node -> keepsPace(node, best, tree))
+                .map(NodeView::identity)
+                .collect(Collectors.toSet());
         List<OpenBranch> branches = new ArrayList<>();
         for (Report report : reports) {
-            place(report, branches, tree, deepCommon);
+            OpenBranch home = home(report, branches, tree, deepCommon);
+            String key = report.status().nodeKey();
+            long behind = current.contains(key) ? 0 : home.tip.height() - report.head().height();
+            home.nodes.add(new Follower(key, report.status().name(), Math.max(0, behind)));
         }
-        Head best = branches.getFirst().tip;
-        boolean oneTip =
-                reports.stream().allMatch(report -> report.head().hash().equals(best.hash()));
-        State state = oneTip ? State.ONE : branches.size() == 1 ? State.LAGGING : State.SPLIT;
+        State state =
+                branches.size() > 1 ? State.SPLIT : current.size() == reports.size() ? State.ONE : State.LAGGING;
         Head lastCommon = lastCommon(reports, best, tree, deepCommon);
         long depth = best.height() - (lastCommon == null ? tree.lowestHeight() : lastCommon.height());
         return new Agreement(
@@ -53,8 +64,26 @@ final class AgreementJudge {
                         .toList());
     }
 
+    /**
+     * Whether a node has the best tip. On a quorum network it may lack the blocks of the last second, unless it has
+     * still lacked them a second after they were seen.
+     */
+    private static boolean keepsPace(NodeView node, Head best, TreeSnapshot tree) {
+        Report report = node.reported();
+        if (report == null) {
+            return false;
+        }
+        return report.head().hash().equals(best.hash())
+                || (StatusView.QUORUM.equals(report.status().consensus())
+                        && best.timestampMillis() - report.head().timestampMillis() < PASSING_MILLIS
+                        && tree.block(best.hash())
+                                .flatMap(TreeBlock::firstSeen)
+                                .filter(first -> node.lastSeenMillis() - first.getValue() < PASSING_MILLIS)
+                                .isPresent());
+    }
+
     /** Reports come best first, so a tip that lies on a branch already opened is that branch's or an ancestor's. */
-    private static void place(
+    private static OpenBranch home(
             Report report, List<OpenBranch> branches, TreeSnapshot tree, Function<String, Optional<Head>> deepCommon) {
         Head head = report.head();
         boolean known = tree.block(head.hash()).isPresent();
@@ -73,8 +102,7 @@ final class AgreementJudge {
             home = new OpenBranch(head, tree.branch(head.hash()), parting);
             branches.add(home);
         }
-        home.nodes.add(new Follower(
-                report.status().nodeKey(), report.status().name(), Math.max(0, home.tip.height() - head.height())));
+        return home;
     }
 
     /** Each node shares a beginning of the best chain; the shortest of these is common to all. */

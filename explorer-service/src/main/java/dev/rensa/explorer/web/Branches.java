@@ -24,6 +24,14 @@ final class Branches {
         return "branch-none";
     }
 
+    /** Whether a node has the best chain, or keeps pace with it. */
+    static boolean isCurrent(AgreementInfo agreement, String nodeKey) {
+        return agreement.branches().stream()
+                .limit(1)
+                .flatMap(branch -> branch.nodes().stream())
+                .anyMatch(node -> node.nodeKey().equals(nodeKey) && node.behind() == 0);
+    }
+
     /** How many nodes agree or disagree. */
     static int nodeCount(AgreementInfo agreement) {
         return agreement.branches().stream()

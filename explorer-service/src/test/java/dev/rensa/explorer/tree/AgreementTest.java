@@ -6,6 +6,7 @@ import dev.rensa.explorer.fixture.FakeNode;
 import dev.rensa.explorer.fixture.TestChain;
 import dev.rensa.explorer.fixture.TestNetwork;
 import dev.rensa.explorer.fixture.TestWatch;
+import dev.rensa.explorer.fixture.VotingNetwork;
 import dev.rensa.explorer.tree.Agreement.Branch;
 import dev.rensa.explorer.tree.Agreement.Follower;
 import dev.rensa.explorer.tree.Agreement.State;
@@ -87,6 +88,32 @@ class AgreementTest {
                 .containsExactly(new Branch(
                         LONG.head(),
                         List.of(new Follower(ahead.key(), "node-1", 0), new Follower(behind.key(), "node-2", 3))));
+    }
+
+    @Test
+    void shouldLetANodeOfAFastQuorumNetworkLackTheBlocksOfTheLastSecond() {
+        TestChain start = TestChain.start(VotingNetwork.GENESIS);
+        FakeNode ahead = new FakeNode(1, start, VotingNetwork.GENESIS);
+        FakeNode behind = new FakeNode(2, start, VotingNetwork.GENESIS);
+        TestWatch watch = new TestWatch(ahead, behind);
+        TestChain fast = start;
+        for (int block = 1; block <= 20; block++) {
+            fast = fast.withAt(TestNetwork.START_MILLIS + block * 100L);
+        }
+
+        ahead.have(fast.upTo(5));
+        behind.have(fast.upTo(2));
+        Agreement passing = watch.tick().tree().agreement();
+        Agreement stuck = watch.tick().tree().agreement();
+        ahead.have(fast);
+        behind.have(fast.upTo(8));
+        Agreement slow = watch.tick().tree().agreement();
+
+        assertThat(passing.state()).isEqualTo(State.ONE);
+        assertThat(passing.branches().getFirst().nodes()).allMatch(node -> node.behind() == 0);
+        assertThat(stuck.state()).isEqualTo(State.LAGGING);
+        assertThat(slow.state()).isEqualTo(State.LAGGING);
+        assertThat(slow.branches().getFirst().nodes().getLast().behind()).isEqualTo(12);
     }
 
     @Test

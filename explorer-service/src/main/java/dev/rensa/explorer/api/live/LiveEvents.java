@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveEvents {
 
-    /** Events kept for clients that come back: some minutes of a busy network. */
+    /** Events kept for clients that come back: half a minute of four nodes at ten blocks per second. */
     static final int MAX_KEPT = 2_000;
 
     /** Maximum number of clients at once. */

@@ -33,7 +33,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
     private final NodeDirectory directory;
 
     /** The head that was published last, by node key. */
-    private final Map<String, String> heads = new ConcurrentHashMap<>();
+    private final Map<String, HeadEvent> heads = new ConcurrentHashMap<>();
 
     private volatile boolean split;
 
@@ -135,7 +135,7 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
                 .network()
                 .map(network -> report != null && report.network().equals(network))
                 .orElse(false);
-        if (report != null && ours && isOther(report, previous)) {
+        if (report != null && ours && isOther(report, previous) && !isOvertaken(now, report, previous)) {
             publishHead(
                     now.identity(), report.head().height(), report.head().hash().toHex(), now.lastSeenMillis());
         }
@@ -163,6 +163,17 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         return previous == null
                 || previous.reported() == null
                 || !previous.reported().head().hash().equals(report.head().hash());
+    }
+
+    /** Whether events have reported later blocks while this status was on its way. */
+    private boolean isOvertaken(NodeView now, Report report, @Nullable NodeView previous) {
+        HeadEvent published = heads.get(now.identity());
+        Report before = previous == null ? null : previous.reported();
+        return now.events()
+                && published != null
+                && before != null
+                && before.head().height() < report.head().height()
+                && report.head().height() < published.height();
     }
 
     @Override
@@ -193,8 +204,10 @@ public final class LiveNetwork implements ObservationListener, TreeListener {
         if (heads.size() > MAX_HEADS) {
             heads.clear();
         }
-        if (!hash.equals(heads.put(node, hash))) {
-            tell("head", new HeadEvent(node, height, hash, millis));
+        HeadEvent head = new HeadEvent(node, height, hash, millis);
+        HeadEvent before = heads.put(node, head);
+        if (before == null || !before.hash().equals(hash)) {
+            tell("head", head);
         }
     }
 

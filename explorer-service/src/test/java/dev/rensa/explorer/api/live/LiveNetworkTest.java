@@ -66,6 +66,21 @@ class LiveNetworkTest {
     }
 
     @Test
+    void shouldNotTakeAHeadBackForAStatusThatEventsHaveOvertaken() {
+        NodeView first = view();
+        node.have(node.chain().withEmpty(1));
+        watch.tick();
+        NodeView late = new NodeView(first.url(), view().reported(), true, null, 1, 1, 1, 0, true);
+        node.have(node.chain().withEmpty(1));
+        watch.tick();
+
+        live.blockArrived(watch.tree().snapshot().blocks().getFirst(), first.identity(), 5);
+        live.seen(late, first, node);
+
+        assertThat(told("head")).singleElement().asString().contains("\"height\":4");
+    }
+
+    @Test
     void shouldTellThatANodeCameMovedAndWent() {
         NodeView here = view();
         NodeView there = new NodeView(
