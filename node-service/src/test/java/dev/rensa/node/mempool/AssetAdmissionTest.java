@@ -80,8 +80,8 @@ class AssetAdmissionTest {
             pool.pending(pool.free(CAFE, nonce, lines));
         }
 
-        // A line reads the recipient's lot, standing and mark.
-        assertThat(pool.chain.reads() - before).isLessThan(4 * 10_000);
+        // A line reads only the recipient's standing. Its lot and mark cannot make it fail.
+        assertThat(pool.chain.reads() - before).isLessThan(2 * 10_000);
         assertThat(refusal(pool.free(CAFE, 101, issue(TARO, PointsPool.CAP - 11_000 + 1)))
                         .reason())
                 .isEqualTo(RejectionReason.CAP_EXCEEDED);

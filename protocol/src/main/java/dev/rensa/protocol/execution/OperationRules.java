@@ -194,12 +194,12 @@ public final class OperationRules {
                             + today);
         }
         for (LotChange change : LotChange.of(movement, sender)) {
-            Lot lot = state.lot(change.lot());
-            Optional<Rejection> broken = change.change() < 0 ? requireCovered(lot, movement) : receive(change.holder());
+            Optional<Rejection> broken =
+                    change.change() < 0 ? requireCovered(state.lot(change.lot()), movement) : receive(change.holder());
             if (broken.isPresent()) {
                 return broken;
             }
-            state.put(new Lot(change.lot(), Math.addExact(lot.amount(), change.change())));
+            state.add(change.lot(), change.change());
         }
         return Optional.empty();
     }

@@ -1,6 +1,8 @@
 package dev.rensa.protocol.execution;
 
 import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.MixedKeyMap;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
@@ -11,65 +13,76 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Changes on top of a state that stays unchanged. Each entry is read from that state once. For one thread. */
+/**
+ * Changes on top of a state that stays unchanged. Each entry is read from that state once, and only when its value is
+ * needed. A trial whose changes are discarded therefore never reads the lots of recipients. For one thread.
+ */
 public final class StateOverlay implements StateReader {
     private final StateReader base;
     private final MixedKeyMap<StateKey, Slot> slots = new MixedKeyMap<>(AccountKey.class);
 
-    /** The entries that were overwritten in open scopes, the oldest first. */
-    private final List<StateEntry> journal = new ArrayList<>();
+    /** What was overwritten in open scopes, the oldest first. */
+    private final List<Overwritten> journal = new ArrayList<>();
 
     private int openScopes;
 
     private static final class Slot {
-        private StateEntry before;
-        private StateEntry now;
+        private final StateKey key;
 
-        Slot(StateEntry entry) {
-            before = entry;
-            now = entry;
+        /** The entry of the underlying state, once it is read. */
+        private @Nullable StateEntry before;
+
+        /** Null while the entry is {@link #before} with {@link #credit} added. */
+        private @Nullable StateEntry now;
+
+        private long credit;
+
+        Slot(StateKey key) {
+            this.key = key;
         }
     }
+
+    private record Overwritten(Slot slot, @Nullable StateEntry now, long credit) {}
 
     public StateOverlay(StateReader base) {
         this.base = base;
     }
 
-    /**
-     * Reads entries that will be needed with one call to the underlying state. Keys may repeat. If that call fails, the
-     * overlay must be discarded.
-     */
+    /** Reads entries that will be needed with one call to the underlying state. Keys may repeat. */
     public void preload(List<StateKey> keys) {
-        List<StateKey> missing = new ArrayList<>();
-        List<Slot> unread = new ArrayList<>();
+        List<Slot> added = new ArrayList<>();
         for (StateKey key : keys) {
-            Slot slot = new Slot(key.absent());
+            Slot slot = new Slot(key);
             if (slots.putIfAbsent(key, slot) == null) {
-                missing.add(key);
-                unread.add(slot);
+                added.add(slot);
             }
         }
-        List<StateEntry> entries = base.entries(missing);
-        for (int i = 0; i < entries.size(); i++) {
-            Slot slot = unread.get(i);
-            slot.before = entries.get(i);
-            slot.now = slot.before;
-        }
+        read(added);
     }
 
     @Override
     public StateEntry entry(StateKey key) {
-        return slot(key).now;
+        return now(slot(key));
     }
 
     /** Replaces the entry with the same key. An empty entry deletes it. */
     public void put(StateEntry entry) {
-        Slot slot = slot(entry.stateKey());
-        if (openScopes > 0) {
-            journal.add(slot.now);
+        change(entry.stateKey()).now = entry;
+    }
+
+    /**
+     * Adds to a lot without reading it. The caller has checked that it covers a negative amount. It cannot overflow,
+     * because all issues of its asset together do not.
+     */
+    void add(LotKey lot, long amount) {
+        Slot slot = change(lot);
+        if (slot.now == null) {
+            slot.credit = Math.addExact(slot.credit, amount);
+        } else {
+            slot.now = plus(slot.now, amount);
         }
-        slot.now = entry;
     }
 
     /** Runs a step in a scope. All its changes are rolled back if it returns a rejection or throws. Scopes may nest. */
@@ -83,8 +96,9 @@ public final class StateOverlay implements StateReader {
             return rejection;
         } finally {
             while (!keep && journal.size() > start) {
-                StateEntry overwritten = journal.removeLast();
-                slot(overwritten.stateKey()).now = overwritten;
+                Overwritten last = journal.removeLast();
+                last.slot().now = last.now();
+                last.slot().credit = last.credit();
             }
             if (--openScopes == 0) {
                 journal.clear();
@@ -94,22 +108,62 @@ public final class StateOverlay implements StateReader {
 
     /** The entries that differ from the underlying state, in no particular order. */
     public List<StateEntry> changed() {
-        return changedSlots().map(slot -> slot.now).toList();
+        return changedSlots().map(this::now).toList();
     }
 
     /** The same entries as the underlying state has them. Putting them back undoes all changes. */
     public List<StateEntry> previous() {
-        return changedSlots().map(slot -> slot.before).toList();
+        return changedSlots().map(this::before).toList();
     }
 
     private Stream<Slot> changedSlots() {
-        return slots.values().filter(slot -> !slot.now.equals(slot.before));
+        read(slots.values().filter(slot -> slot.before == null).toList());
+        return slots.values().filter(slot -> !now(slot).equals(slot.before));
+    }
+
+    private void read(List<Slot> unread) {
+        if (unread.isEmpty()) {
+            return;
+        }
+        List<StateEntry> entries =
+                base.entries(unread.stream().map(slot -> slot.key).toList());
+        for (int i = 0; i < entries.size(); i++) {
+            unread.get(i).before = entries.get(i);
+        }
+    }
+
+    private StateEntry before(Slot slot) {
+        if (slot.before == null) {
+            slot.before = base.entry(slot.key);
+        }
+        return slot.before;
+    }
+
+    private StateEntry now(Slot slot) {
+        if (slot.now == null) {
+            slot.now = slot.credit == 0 ? before(slot) : plus(before(slot), slot.credit);
+        }
+        return slot.now;
+    }
+
+    private static Lot plus(StateEntry entry, long amount) {
+        Lot lot = (Lot) entry;
+        return new Lot(lot.stateKey(), Math.addExact(lot.amount(), amount));
+    }
+
+    /** The slot of a key that is about to change. */
+    private Slot change(StateKey key) {
+        Slot slot = slot(key);
+        if (openScopes > 0) {
+            journal.add(new Overwritten(slot, slot.now, slot.credit));
+        }
+        return slot;
     }
 
     private Slot slot(StateKey key) {
         Slot slot = slots.get(key);
         if (slot == null) {
-            slot = new Slot(base.entry(key));
+            slot = new Slot(key);
             slots.putIfAbsent(key, slot);
         }
         return slot;

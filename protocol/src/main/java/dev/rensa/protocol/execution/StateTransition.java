@@ -5,7 +5,6 @@ import dev.rensa.protocol.genesis.Genesis;
 import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
-import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.AssetOperation;
 import dev.rensa.protocol.transaction.AssetTransaction;
@@ -69,7 +68,7 @@ public final class StateTransition {
         });
     }
 
-    /** The keys of the accounts and lots that a block may change. Keys may repeat. */
+    /** The keys of the accounts that a block may change, and of the lots that it debits. Keys may repeat. */
     public static List<StateKey> keysOf(Block block) {
         List<StateKey> keys = new ArrayList<>(2 * block.transactions().size() + 1);
         for (Transaction transaction : block.transactions()) {
@@ -87,9 +86,8 @@ public final class StateTransition {
     private static void addLots(AssetTransaction transaction, List<StateKey> keys) {
         for (AssetOperation operation : transaction.operations()) {
             for (LotChange change : LotChange.of(operation, transaction.sender())) {
-                keys.add(change.lot());
-                if (change.change() > 0) {
-                    keys.add(new KnownAccountKey(change.holder()));
+                if (change.change() < 0) {
+                    keys.add(change.lot());
                 }
             }
         }

@@ -2,6 +2,8 @@ package dev.rensa.protocol.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rensa.protocol.asset.AssetId;
+import dev.rensa.protocol.asset.Day;
 import dev.rensa.protocol.block.Block;
 import dev.rensa.protocol.block.BlockHeader;
 import dev.rensa.protocol.crypto.Hash;
@@ -13,6 +15,8 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.HashedKey;
+import dev.rensa.protocol.state.Lot;
+import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
 import dev.rensa.protocol.transaction.Transaction;
@@ -114,6 +118,31 @@ class StateTransitionTest {
                         "transaction 1 (" + uncovered.id() + ") is rejected as insufficient-funds:"
                                 + " amount and fee are 71 mon, its sender has 70 mon"));
         assertThat(state.changed()).containsExactlyInAnyOrder(account(ALICE, 90, 1), account(BOB, 10, 0));
+    }
+
+    @Test
+    void shouldReadACreditedLotOnlyWhenItsAmountIsNeeded() {
+        LotKey lot = new LotKey(BOB, AssetId.fromHex("04".repeat(32)), Day.NEVER);
+        stored.put(lot, new Lot(lot, 100));
+        Optional<Rejection> failure = Optional.of(new Rejection(RejectionReason.INSUFFICIENT_LOT, "rolled back"));
+
+        state.add(lot, 1);
+        state.atomically(() -> {
+            state.add(lot, 20);
+            return failure;
+        });
+        state.add(lot, 2);
+        assertThat(reads).isEmpty();
+        state.atomically(() -> {
+            state.add(lot, 40);
+            assertThat(state.lot(lot).amount()).isEqualTo(143);
+            state.add(lot, -143);
+            return failure;
+        });
+
+        assertThat(state.changed()).containsExactly(new Lot(lot, 103));
+        assertThat(state.previous()).containsExactly(new Lot(lot, 100));
+        assertThat(reads).containsExactly(lot);
     }
 
     @Test
