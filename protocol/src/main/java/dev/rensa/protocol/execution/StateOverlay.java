@@ -1,6 +1,8 @@
 package dev.rensa.protocol.execution;
 
 import dev.rensa.protocol.state.AccountKey;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.MixedKeyMap;
@@ -117,8 +119,26 @@ public final class StateOverlay implements StateReader {
     }
 
     private Stream<Slot> changedSlots() {
-        read(slots.values().filter(slot -> slot.before == null).toList());
+        readRemaining();
         return slots.values().filter(slot -> !now(slot).equals(slot.before));
+    }
+
+    /** Each holder of a lot has the marker of a known account (docs/protocol-assets.md), which saves its read. */
+    private void readRemaining() {
+        List<Slot> unread = slots.values().filter(slot -> slot.before == null).toList();
+        read(unread.stream()
+                .filter(slot -> !(slot.key instanceof KnownAccountKey))
+                .toList());
+        for (Slot slot : unread) {
+            if (slot.before instanceof Lot lot && !lot.isEmpty()) {
+                KnownAccountKey key = new KnownAccountKey(lot.stateKey().holder());
+                Slot marker = slots.get(key);
+                if (marker != null && marker.before == null) {
+                    marker.before = new KnownAccount(key, true);
+                }
+            }
+        }
+        read(unread.stream().filter(slot -> slot.before == null).toList());
     }
 
     private void read(List<Slot> unread) {

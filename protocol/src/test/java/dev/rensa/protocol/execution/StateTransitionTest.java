@@ -15,6 +15,8 @@ import dev.rensa.protocol.money.Amount;
 import dev.rensa.protocol.state.AccountKey;
 import dev.rensa.protocol.state.AccountState;
 import dev.rensa.protocol.state.HashedKey;
+import dev.rensa.protocol.state.KnownAccount;
+import dev.rensa.protocol.state.KnownAccountKey;
 import dev.rensa.protocol.state.Lot;
 import dev.rensa.protocol.state.LotKey;
 import dev.rensa.protocol.state.StateEntry;
@@ -41,6 +43,7 @@ class StateTransitionTest {
     private static final PublicKey ALICE = SIGNER.publicKey();
     private static final PublicKey BOB = PublicKey.fromHex("02".repeat(32));
     private static final PublicKey MINER = PublicKey.fromHex("03".repeat(32));
+    private static final AssetId ASSET = AssetId.fromHex("04".repeat(32));
 
     private final Map<StateKey, StateEntry> stored = new HashMap<>();
     private final List<StateKey> reads = new ArrayList<>();
@@ -122,7 +125,7 @@ class StateTransitionTest {
 
     @Test
     void shouldReadACreditedLotOnlyWhenItsAmountIsNeeded() {
-        LotKey lot = new LotKey(BOB, AssetId.fromHex("04".repeat(32)), Day.NEVER);
+        LotKey lot = new LotKey(BOB, ASSET, Day.NEVER);
         stored.put(lot, new Lot(lot, 100));
         Optional<Rejection> failure = Optional.of(new Rejection(RejectionReason.INSUFFICIENT_LOT, "rolled back"));
 
@@ -143,6 +146,26 @@ class StateTransitionTest {
         assertThat(state.changed()).containsExactly(new Lot(lot, 103));
         assertThat(state.previous()).containsExactly(new Lot(lot, 100));
         assertThat(reads).containsExactly(lot);
+    }
+
+    @Test
+    void shouldReadTheMarkerOnlyOfARecipientWhoseLotIsNew() {
+        LotKey held = new LotKey(BOB, ASSET, Day.NEVER);
+        LotKey first = new LotKey(MINER, ASSET, Day.NEVER);
+        stored.put(held, new Lot(held, 5));
+        stored.put(new KnownAccountKey(BOB), marker(BOB));
+
+        for (LotKey lot : List.of(held, first)) {
+            state.add(lot, 1);
+            state.put(marker(lot.holder()));
+        }
+
+        assertThat(state.changed()).containsExactlyInAnyOrder(new Lot(held, 6), new Lot(first, 1), marker(MINER));
+        assertThat(reads).containsExactlyInAnyOrder(held, first, new KnownAccountKey(MINER));
+    }
+
+    private static KnownAccount marker(PublicKey account) {
+        return new KnownAccount(new KnownAccountKey(account), true);
     }
 
     @Test
