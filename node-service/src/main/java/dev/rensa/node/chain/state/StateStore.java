@@ -69,8 +69,10 @@ public final class StateStore implements StateReader {
 
     /** Adds changed entries to a batch, and returns their buckets. Call {@link #stored} once it is stored. */
     public BitSet stage(List<StateEntry> changed, StorageBatch batch) {
-        BitSet buckets = StoredEntries.stage(changed, batch);
-        AssetIndex.stage(changed, batch);
+        StorageBatch rows = new StorageBatch();
+        BitSet buckets = StoredEntries.stage(changed, rows);
+        AssetIndex.stage(changed, rows);
+        batch.addSorted(rows);
         roots.stageTouched(buckets, batch);
         return buckets;
     }

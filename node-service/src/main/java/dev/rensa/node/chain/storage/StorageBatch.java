@@ -1,6 +1,7 @@
 package dev.rensa.node.chain.storage;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,16 @@ public final class StorageBatch {
     public StorageBatch add(Change change) {
         changes.add(change);
         return this;
+    }
+
+    /**
+     * Adds changes of distinct single keys in the order of these keys. A store inserts neighbouring keys faster.
+     *
+     * @param other its changes are reordered
+     */
+    public void addSorted(StorageBatch other) {
+        other.changes.sort((a, b) -> a.column == b.column ? Arrays.compareUnsigned(a.key, b.key) : a.column.compareTo(b.column));
+        changes.addAll(other.changes);
     }
 
     /** The changes in order; not to be modified. */
