@@ -47,11 +47,12 @@ final class AgreementJudge {
         for (Report report : reports) {
             OpenBranch home = home(report, branches, tree, deepCommon);
             String key = report.status().nodeKey();
-            long behind = current.contains(key) ? 0 : home.tip.height() - report.head().height();
+            long behind = current.contains(key)
+                    ? 0
+                    : home.tip.height() - report.head().height();
             home.nodes.add(new Follower(key, report.status().name(), Math.max(0, behind)));
         }
-        State state =
-                branches.size() > 1 ? State.SPLIT : current.size() == reports.size() ? State.ONE : State.LAGGING;
+        State state = branches.size() > 1 ? State.SPLIT : current.size() == reports.size() ? State.ONE : State.LAGGING;
         Head lastCommon = lastCommon(reports, best, tree, deepCommon);
         long depth = best.height() - (lastCommon == null ? tree.lowestHeight() : lastCommon.height());
         return new Agreement(

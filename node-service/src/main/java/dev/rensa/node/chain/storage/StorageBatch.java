@@ -75,7 +75,8 @@ public final class StorageBatch {
      * @param other its changes are reordered
      */
     public void addSorted(StorageBatch other) {
-        other.changes.sort((a, b) -> a.column == b.column ? Arrays.compareUnsigned(a.key, b.key) : a.column.compareTo(b.column));
+        other.changes.sort(
+                (a, b) -> a.column == b.column ? Arrays.compareUnsigned(a.key, b.key) : a.column.compareTo(b.column));
         changes.addAll(other.changes);
     }
 
