@@ -53,7 +53,8 @@ public final class FinalityBench {
         this.fullRounds = Stream.generate(() -> signer.transfers(round, TRANSFERS_PER_REQUEST))
                 .limit(WARM_UP_ROUNDS + MEASURED_ROUNDS)
                 .toList();
-        this.steadyWarmUp = signer.transfers(Math.ceilDiv(round, 10), STEADY_PER_REQUEST);
+        // Small blocks and messages take other paths than the full load, so they get their own warm-up.
+        this.steadyWarmUp = signer.transfers(Math.ceilDiv(round, 5), STEADY_PER_REQUEST);
         this.steadyRound = signer.transfers(Math.ceilDiv(round, 5), STEADY_PER_REQUEST);
     }
 
