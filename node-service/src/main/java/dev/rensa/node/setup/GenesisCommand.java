@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true)
 final class GenesisCommand implements Callable<Integer> {
 
-    /** Validators wait for a state root that is late. With ten million busy accounts, a root takes up to ten seconds. */
+    /** Validators wait for a state root that is late. With ten million busy accounts, a root takes about ten seconds. */
     private static final long CHECKPOINT_MILLIS = 100_000;
 
     private static final long MIN_CHECKPOINT_INTERVAL = 100;
