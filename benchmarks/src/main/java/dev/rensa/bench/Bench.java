@@ -1,5 +1,6 @@
 package dev.rensa.bench;
 
+import dev.rensa.bench.wallet.PayoutBench;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
@@ -91,6 +92,7 @@ public final class Bench {
             case 'k' -> new BooksBench(report, options.wallets()).run(run);
             case 'l' -> TillBench.run(report, run, Duration.ofSeconds(options.seconds()));
             case 'm' -> OperationsBench.run(report, run, options.round());
+            case 'n' -> new PayoutBench(report, options.payoutLines()).run(run);
             case 'o' -> SoakBench.run(report, run, options.soak());
             case 'p' -> DiskBench.run(report, run, options.round());
             case 'q' -> finality(report, run, options);

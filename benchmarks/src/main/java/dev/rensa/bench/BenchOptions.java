@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param walletTransfers (i) transfers of one account, a round
  * @param holders (j) accounts with three lots each
  * @param wallets (k) wallets, each with one payment
+ * @param payoutLines (n) lines of a payout
  * @param soak (o) duration and traffic
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
@@ -54,12 +55,12 @@ record BenchOptions(
         int walletTransfers,
         int holders,
         int wallets,
-        SoakBench.Plan soak,
+        int payoutLines, SoakBench.Plan soak,
         int round,
         OptionalInt spacingMillis,
         String markdown) {
 
-    static final String ALL_PARTS = "abcdefghijklmpq";
+    static final String ALL_PARTS = "abcdefghijklmnpq";
 
     /** The soak takes two hours, so it runs only when it is named. */
     private static final String SOAK = "o";
@@ -133,7 +134,7 @@ record BenchOptions(
                 quick ? 500 : 30_000,
                 number("--holders", value.apply("--holders")),
                 number("--wallets", value.apply("--wallets")),
-                soak(values, quick),
+                quick ? 500 : 10_000, soak(values, quick),
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
                 value.apply("--markdown"));
