@@ -1,5 +1,8 @@
 package dev.rensa.service.database;
 
+
+import io.agroal.api.AgroalDataSource;
+import java.util.concurrent.ConcurrentHashMap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,6 +27,9 @@ public class Database {
 
     /** This thread's transaction inside {@link #inTransaction}. */
     private final ScopedValue<Enclosing> enclosing = ScopedValue.newInstance();
+
+    /** By the driver's connection. Closed connections leave when a new one comes, so the pool's size is the bound. */
+    private final Map<Connection, StatementCache> caches = new ConcurrentHashMap<>();
 
     private volatile @Nullable String lastWriteFailure;
 
@@ -133,7 +139,7 @@ public class Database {
         DatabaseTransaction.Step end =
                 isShared() ? DatabaseTransaction::rollBack : connection -> new Sql(connection).execute("ROLLBACK");
         try {
-            return DatabaseTransaction.run(source, begin, connection -> call.with(new Sql(connection)), end, end);
+            return DatabaseTransaction.run(source, begin, connection -> call.with(sql(connection)), end, end);
         } catch (SQLException e) {
             throw readFailed(e);
         }
@@ -161,7 +167,7 @@ public class Database {
                 return enclosing.get().sql().query(statement, mapper, parameters);
             }
             try (Connection connection = source.getConnection()) {
-                return new Sql(connection).query(statement, mapper, parameters);
+                return sql(connection).query(statement, mapper, parameters);
             }
         } catch (SQLException e) {
             throw readFailed(e);
@@ -199,8 +205,7 @@ public class Database {
             T result = DatabaseTransaction.run(
                     source,
                     connection -> begin(connection, beforeWriting),
-                    connection -> call.with(new Sql(connection)),
-                    Connection::commit,
+                    connection -> call.with(sql(connection)), Connection::commit,
                     DatabaseTransaction::rollBack);
             lastWriteFailure = null;
             return result;
@@ -209,6 +214,22 @@ public class Database {
                 writing.unlock();
             }
         }
+    }
+
+    /** PostgreSQL's driver keeps statements itself, and without a pool no connection is used twice. */
+    private Sql sql(Connection connection) throws SQLException {
+        if (isShared() || !(source instanceof AgroalDataSource)) {
+            return new Sql(connection);
+        }
+        Connection own = connection.unwrap(Connection.class);
+        StatementCache cache = caches.get(own);
+        if (cache == null) {
+            
+            caches.values().removeIf(StatementCache::isClosed);
+            cache = new StatementCache(own);
+            caches.put(own, cache);
+        }
+        return new Sql(connection, cache);
     }
 
     private static void begin(Connection connection, @Nullable String setting) throws SQLException {

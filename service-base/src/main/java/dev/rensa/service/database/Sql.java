@@ -32,9 +32,15 @@ public final class Sql {
     private static final int FETCH_SIZE = 500;
 
     private final Connection connection;
+    private final @Nullable StatementCache cache;
 
     public Sql(Connection connection) {
+        this(connection, null);
+    }
+
+    Sql(Connection connection, @Nullable StatementCache cache) {
         this.connection = connection;
+        this.cache = cache;
     }
 
     /** Maps one row. */
@@ -58,19 +64,19 @@ public final class Sql {
 
     /** Returns the number of changed rows. */
     public int update(String sql, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        return prepared(sql, statement -> {
             bind(statement, count(sql), values(parameters));
             return statement.executeUpdate();
-        }
+        });
     }
 
     /** Like {@link #update}, but PostgreSQL plans the statement each time instead of storing a plan. */
     public int updateWithFreshPlan(String sql, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        return prepared(sql, statement -> {
             planAfresh(statement);
             bind(statement, count(sql), values(parameters));
             return statement.executeUpdate();
-        }
+        });
     }
 
     /** Runs a statement for each item, in their order. Returns the numbers of changed rows. */
@@ -80,13 +86,13 @@ public final class Sql {
             return new int[0];
         }
         int count = count(sql);
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (T item : items) {
+        return prepared(sql, statement -> {
+ for (T item : items) {
                 bind(statement, count, parameters.apply(item));
                 statement.addBatch();
             }
             return statement.executeBatch();
-        }
+ });
     }
 
     public <T> List<T> query(String sql, RowMapper<T> mapper, @Nullable Object... parameters) throws SQLException {
@@ -167,10 +173,34 @@ public final class Sql {
 
     private void read(String sql, int fetchSize, RowHandler handler, @Nullable Object... parameters)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        prepared(sql, statement -> {
             bind(statement, count(sql), values(parameters));
             statement.setFetchSize(fetchSize);
             handle(statement, handler);
+            return true;
+        });
+    }
+
+    private interface Use<T> {
+        T of(PreparedStatement statement) throws SQLException;
+    }
+
+    /** A statement that has failed is never used again, because its state is unknown. */
+    private <T> T prepared(String sql, Use<T> use) throws SQLException {
+        if (cache == null) {
+            try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                return use.of(statement);
+            }
+        }
+        PreparedStatement statement = cache.take(sql);
+        try {
+            T result = use.of(statement);
+            cache.giveBack(sql, statement);
+            return result;
+        } catch (Throwable e) {
+            try (statement) {
+                throw e;
+            }
         }
     }
 

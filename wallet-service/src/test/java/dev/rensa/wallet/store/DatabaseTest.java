@@ -1,5 +1,7 @@
 package dev.rensa.wallet.store;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import dev.rensa.service.database.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,6 +108,26 @@ class DatabaseTest {
         assertThat(names()).isEmpty();
     }
 
+    @Test
+    void shouldReuseStatementsWithoutTheirValuesRowsOrFailures() {
+        WalletDatabase pooled = new WalletDatabase(pool);
+        String insert = "INSERT INTO numbers (n) VALUES (?)";
+        String select = "SELECT n FROM numbers WHERE n >= ? ORDER BY n";
+        pooled.update("CREATE TABLE numbers (n INTEGER UNIQUE)");
+        pooled.write(sql -> sql.batch(insert, List.of(1, 2), Sql::values));
+
+        assertThatThrownBy(() -> pooled.write(sql -> sql.batch(insert, List.of(7, 1, 8), Sql::values)))
+                .isInstanceOf(DatabaseException.class);
+        pooled.write(sql -> sql.batch(insert, List.of(3), Sql::values));
+        pooled.update(insert, 4);
+
+        assertThat(pooled.number(select, 2)).isEqualTo(2);
+        List<Long> nested = pooled.snapshot(sql -> sql.query(select, row -> sql.number(select, row.getLong(1)), 0));
+        assertThat(nested).containsExactly(1L, 2L, 3L, 4L);
+        // SQLite refuses this while any statement of the connection is in progress.
+        assertThatCode(() -> TestDatabase.of(pool).copyTo(directory.resolve("copy"))).doesNotThrowAnyException();
+    }
+
     private List<String> names() {
         return contacts.list().stream().map(Contact::name).toList();
     }
@@ -123,7 +145,7 @@ class DatabaseTest {
                                                 factory -> factory.jdbcUrl(
                                                         "jdbc:sqlite:"
                                                                 + directory.resolve("wallet.db")
-                                                                + "?journal_mode=WAL&busy_timeout=1000&transaction_mode=IMMEDIATE&foreign_keys=true"))));
+                                                                + "?journal_mode=WAL&busy_timeout=1000&transaction_mode=IMMEDIATE&foreign_keys=true&jdbc.get_generated_keys=false"))));
     }
 
     /** The same pool, whose connections may fail to commit or to roll back. */
