@@ -39,7 +39,7 @@ class EndWatch implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EndWatch.class);
 
-    private record Wait(TransferId id, boolean isPayout, CompletableFuture<Boolean> over) {}
+    private record Wait(TransferId id, boolean isPayout, CompletableFuture<Optional<Transfer>> over) {}
 
     private final TransferEnds ends;
     private final boolean isShared;
@@ -66,25 +66,27 @@ class EndWatch implements AutoCloseable {
         if (waits.isEmpty()) {
             return;
         }
-        Set<TransferId> ended = steps.stream()
+        Map<TransferId, Transfer> ended = steps.stream()
                 .map(Transition::after)
-                .filter(transfer -> !transfer.state().isOpen())
-                .map(Transfer::id)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(Transfer::id, transfer -> transfer, (_, later) -> later, HashMap::new));
+        ended.values().removeIf(transfer -> transfer.state().isOpen());
         if (ended.isEmpty()) {
             return;
         }
         for (Wait wait : waits) {
             if (wait.isPayout()) {
                 arrivals.release();
-            } else if (ended.contains(wait.id())) {
-                wait.over().complete(true);
+            } else if (ended.containsKey(wait.id())) {
+ wait.over().complete(Optional.of(ended.get(wait.id())));
             }
         }
     }
 
-    /** A future that says whether it has ended. Empty if too many wait already, or the wallet is stopping. */
-    Optional<CompletableFuture<Boolean>> watch(TransferId id, boolean isPayout, Duration limit) {
+    /**
+     * Empty if too many wait already, or the wallet is stopping. The future has the transfer if this process has just
+     * ended it, which saves reading it again.
+     */
+    Optional<CompletableFuture<Optional<Transfer>>> watch(TransferId id, boolean isPayout, Duration limit) {
         if (loop.isClosed() || !room.tryAcquire()) {
             return Optional.empty();
         }
@@ -92,10 +94,10 @@ class EndWatch implements AutoCloseable {
         waits.add(wait);
         arrivals.release();
         if (loop.isClosed()) {
-            wait.over().complete(false);
+            wait.over().complete(Optional.empty());
         }
         return Optional.of(wait.over()
-                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(ended -> {
                     waits.remove(wait);
                     room.release();
@@ -135,7 +137,7 @@ class EndWatch implements AutoCloseable {
         Map<TransferId, Boolean> payouts = new HashMap<>();
         for (Wait wait : all) {
             if (wait.isPayout() ? payouts.computeIfAbsent(wait.id(), ends::hasEnded) : ended.contains(wait.id())) {
-                wait.over().complete(true);
+                wait.over().complete(Optional.empty());
             }
         }
     }
@@ -149,6 +151,6 @@ class EndWatch implements AutoCloseable {
     @PreDestroy
     public void close() {
         loop.close();
-        waits.forEach(wait -> wait.over().complete(false));
+        waits.forEach(wait -> wait.over().complete(Optional.empty()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.api.waiting;
 
+import dev.rensa.wallet.transfer.Transfer;
+import java.util.function.Function;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.view.PayoutPresenter;
@@ -38,7 +40,7 @@ class WaitFilter {
     private final ExecutorService threads;
 
     /** What a response shows, and how to read it again. */
-    private record Subject(TransferId id, boolean isPayout, Supplier<Optional<?>> newest) {}
+    private record Subject(TransferId id, boolean isPayout, Function<Optional<Transfer>, Optional<?>> newest) {}
 
     WaitFilter(
             EndWatch watch,
@@ -69,7 +71,7 @@ class WaitFilter {
             Subject subject, int seconds, HttpServerRequest request, ContainerResponseContext response) {
         return watch.watch(subject.id(), subject.isPayout(), Duration.ofSeconds(seconds))
                 .map(over -> Uni.createFrom()
-                        .completionStage(over.thenApplyAsync(_ -> newest(subject), threads))
+                        .completionStage(over.thenApplyAsync(ended -> newest(subject, ended), threads))
                         .invoke(newest -> newest.ifPresent(view -> {
                             response.setEntity(view);
                             PreferHeader.confirm(request, "wait=" + seconds);
@@ -78,9 +80,9 @@ class WaitFilter {
     }
 
     /** The payment was accepted, so a failure here must not turn the response into an error. */
-    private static Optional<?> newest(Subject subject) {
+    private static Optional<?> newest(Subject subject, Optional<Transfer> ended) {
         try {
-            return subject.newest().get();
+            return subject.newest().apply(ended);
         } catch (DatabaseException e) {
             LOG.debug("an awaited transfer could not be read again", e);
             return Optional.empty();
@@ -95,14 +97,13 @@ class WaitFilter {
                         yield new Subject(
                                 id,
                                 false,
-                                () -> transfers
-                                        .find(id)
+                                ended -> ended.or(() -> transfers.find(id))
                                         .map(found -> presenter.transfer(found, transfers.history(id))));
                     }
                     case Views.PayoutView view ->
-                        new Subject(new TransferId(view.id()), true, () -> payouts.again(view));
+                        new Subject(new TransferId(view.id()), true, _ -> payouts.again(view));
                     case Views.PayoutPage page ->
-                        new Subject(new TransferId(page.payout().id()), true, () -> payouts.again(page));
+                        new Subject(new TransferId(page.payout().id()), true, _ -> payouts.again(page));
                     case null, default -> null;
                 });
     }
