@@ -36,8 +36,8 @@ public final class PayoutSubmitter {
         PayoutRequest request = payout.request();
         WalletId wallet = request.from().wallet();
         String key = request.idempotencyKey();
-        boolean isRepeated = payouts.isRepeated(request.network(), wallet, key);
-        List<String> counted = isRepeated
+        boolean skipsPolicy = rules.policy(wallet.value()).isEmpty() || payouts.isRepeated(request.network(), wallet, key);
+ List<String> counted = skipsPolicy
                 ? List.of()
                 : rules.passAll(
                         wallet.value(),
