@@ -252,7 +252,7 @@ public final class Bookkeeper {
                     ? new Batch(List.of(first), covered(BlockPostings.of(genesis), inSearch))
                     : new Batch(List.of(), List.of());
         }
-        return collect(network, chain::block, after, lastHeight, inSearch);
+        return collect(network, height -> chain.block(height, lastHeight), after, lastHeight, inSearch);
     }
 
     private Batch collect(

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.node;
 
+import java.util.Deque;
+import java.util.ArrayDeque;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.StatusView;
@@ -25,6 +27,11 @@ public final class CanonicalChain {
     /** Every node that joined from a snapshot lacks this block, the first one above block 0. */
     private static final long FIRST_MINED = 1;
 
+    /** The usual size of a page of blocks. A reader that stops early wastes about this much. */
+    private static final int PAGE_BYTES = 256 * 1024;
+
+    private static final int MAX_PAGE_BLOCKS = 200;
+
     private final Node best;
     private final List<Node> others;
 
@@ -32,6 +39,12 @@ public final class CanonicalChain {
     private long lackedUpTo;
 
     private boolean everyNodeAnswered;
+
+    /** Blocks that were fetched before they were asked for. */
+    private final Deque<Block> ahead = new ArrayDeque<>();
+
+    /** The size of the last block of a series, which suggests the length of the next page. */
+    private int lastBytes = PAGE_BYTES;
 
     /**
      * Creates a reader.
@@ -93,6 +106,25 @@ public final class CanonicalChain {
         if (block.isEmpty() && best.hashAt(height).isPresent()) {
             throw unknown("block " + height);
         }
+        return block;
+    }
+
+    /**
+     * The same for a reader that goes on block by block up to a height. Small blocks are fetched in pages, because a
+     * fast chain has millions of them. The caller checks that they link, as it does for single blocks.
+     */
+    public Optional<Block> block(long height, long lastHeight) {
+        if (ahead.isEmpty() || ahead.getFirst().height() != height) {
+            ahead.clear();
+            int limit = Math.clamp(Math.min(lastHeight - height + 1, PAGE_BYTES / lastBytes), 1, MAX_PAGE_BLOCKS);
+            if (limit > 1 && height > lackedUpTo) {
+                ahead.addAll(best.blocks(height, limit));
+            }
+        }
+        Optional<Block> block = Optional.ofNullable(ahead.pollFirst())
+                .filter(next -> next.height() == height)
+                .or(() -> block(height));
+        lastBytes = block.map(Block::size).orElse(PAGE_BYTES);
         return block;
     }
 

@@ -1,5 +1,7 @@
 package dev.rensa.wallet.node;
 
+import dev.rensa.protocol.codec.ByteReader;
+import java.util.ArrayList;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
@@ -80,6 +82,18 @@ public final class HttpNode extends RestNode implements Node {
     @Override
     public Optional<Block> block(long height) {
         return find(() -> Block.decode(api.rawBlock(Long.toString(height))));
+    }
+
+    @Override
+    public List<Block> blocks(long from, int limit) {
+        return find(() -> ByteReader.decodeAll(api.rawChain(from, limit), reader -> {
+                    List<Block> page = new ArrayList<>();
+                    while (reader.remaining() > 0) {
+                        page.add(Block.read(reader));
+                    }
+                    return page;
+                }))
+                .orElse(List.of());
     }
 
     @Override

@@ -41,6 +41,11 @@ public interface Node extends RemoteNode, RemoteAssets {
     /** The canonical block at a height, empty above the tip and where this node has only the header. */
     Optional<Block> block(long height);
 
+    /** Consecutive canonical blocks from a height on. There may be fewer than the limit, and none where {@link #block} has none. */
+    default List<Block> blocks(long from, int limit) {
+        return block(from).stream().toList();
+    }
+
     /** Where a transaction is on the canonical chain, empty when this node has no block that holds it. */
     Optional<BlockPosition> blockOf(TransactionId transaction);
 

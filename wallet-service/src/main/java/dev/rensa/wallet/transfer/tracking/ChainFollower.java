@@ -288,7 +288,7 @@ final class ChainFollower {
         List<Block> blocks = new ArrayList<>();
         for (long height = fork + 1; height <= target; height++) {
             monitor.report();
-            Optional<Block> block = read(chain, height, fork);
+            Optional<Block> block = read(chain, height, fork, target);
             if (block.isEmpty() || !block.get().header().parent().equals(parent)) {
                 // The chain changed during the read. The next round handles the change.
                 break;
@@ -316,9 +316,9 @@ final class ChainFollower {
      * Reads a block to connect. A block that no node has matters only directly above the fork, so that blocks already
      * read are connected first.
      */
-    private static Optional<Block> read(CanonicalChain chain, long height, long fork) {
-        try {
-            return chain.block(height);
+    private static Optional<Block> read(CanonicalChain chain, long height, long fork, long target) {
+ try {
+ return chain.block(height, target);
         } catch (UnknownHistoryException e) {
             if (height == fork + 1) {
                 throw e;

@@ -26,6 +26,11 @@ final class HistorySearch {
     /** Blocks per round, so that new blocks do not wait long. They are in memory together. */
     private static final int MAX_BLOCKS_PER_ROUND = 50;
 
+    /** A quorum network has many more blocks, and most are small. A round reads on up to these limits. */
+    private static final int MAX_SMALL_BLOCKS = 2_000;
+
+    private static final int MAX_SMALL_BYTES = 1024 * 1024;
+
     private final Network network;
     private final TransferStore store;
     private final ReceivedStore received;
@@ -105,16 +110,18 @@ final class HistorySearch {
 
     /** Some blocks from a height on; empty while the chain is being reorganised. */
     private Optional<List<Block>> read(CanonicalChain chain, ChainFollower follower, long from, long end) {
-        long last = Math.min(end, from + MAX_BLOCKS_PER_ROUND - 1);
+        long last = Math.min(end, from + (network.isQuorum() ? MAX_SMALL_BLOCKS : MAX_BLOCKS_PER_ROUND) - 1);
         List<Block> blocks = new ArrayList<>();
-        for (long height = from; height <= last; height++) {
+        long bytes = 0;
+        for (long height = from; height <= last && (blocks.size() < MAX_BLOCKS_PER_ROUND || bytes < MAX_SMALL_BYTES); height++) {
             monitor.report();
-            Optional<Block> block = chain.block(height);
+            Optional<Block> block = chain.block(height, last);
             if (block.isEmpty() || follower.contradicts(block.get())) {
                 // Retried after the follower has caught up.
                 return Optional.empty();
             }
             blocks.add(block.get());
+ bytes += block.get().size();
         }
         return Optional.of(blocks);
     }

@@ -134,6 +134,17 @@ class FastBlocksTest {
         assertThat(node.requests()).isEqualTo(before);
     }
 
+    @Test
+    void shouldReadManySmallBlocksInPages() {
+        chain.mine(400);
+        int before = node.requests();
+
+        tracker.advance(400);
+
+        assertThat(tracker.height()).isEqualTo(400);
+        assertThat(node.requests() - before).isEqualTo(3);
+    }
+
     private Transfer submitted() {
         Transfer transfer = bench.pay(payer, SHOP, 5, "tea").join().transfer();
         until(() -> bench.isIn(transfer, TransferState.SUBMITTED));
