@@ -1,6 +1,5 @@
 package dev.rensa.bench;
 
-import dev.rensa.bench.wallet.PayoutBench;
 import dev.rensa.bench.asset.AssetBench;
 import dev.rensa.bench.books.BooksBench;
 import dev.rensa.bench.comparison.Comparison;
@@ -23,6 +22,7 @@ import dev.rensa.bench.submission.SingleRequestBench;
 import dev.rensa.bench.submission.SubmissionBench;
 import dev.rensa.bench.sync.SyncBench;
 import dev.rensa.bench.till.TillBench;
+import dev.rensa.bench.wallet.PayoutBench;
 import dev.rensa.bench.wallet.WalletBench;
 import java.io.IOException;
 import java.nio.file.Files;

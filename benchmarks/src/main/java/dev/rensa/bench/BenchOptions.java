@@ -55,7 +55,8 @@ record BenchOptions(
         int walletTransfers,
         int holders,
         int wallets,
-        int payoutLines, SoakBench.Plan soak,
+        int payoutLines,
+        SoakBench.Plan soak,
         int round,
         OptionalInt spacingMillis,
         String markdown) {
@@ -134,7 +135,8 @@ record BenchOptions(
                 quick ? 500 : 30_000,
                 number("--holders", value.apply("--holders")),
                 number("--wallets", value.apply("--wallets")),
-                quick ? 500 : 10_000, soak(values, quick),
+                quick ? 500 : 10_000,
+                soak(values, quick),
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
                 value.apply("--markdown"));

@@ -221,6 +221,21 @@ class RensaCliTest {
     }
 
     @Test
+    void shouldSayThatARepeatedPayoutPaidNothingAgain() {
+        String payout = "{'id':'o1','walletId':'c','idempotencyKey':'k','lines':1,'states':{'%s':1}}";
+        wallet.on("POST /wallets/c/previews/payouts", "{'lines':[{'line':2,'recipient':'hanako','quantity':'2.5'}]}")
+                .on(PAYOUTS, payout.formatted("submitted"))
+                .on("GET /wallets/c/payouts/o1", "{'payout':" + payout.formatted("final") + "}");
+        String command = "payout pom.xml --from cafe --idempotency-key k --yes";
+
+        assertThat(run(command).out()).contains("Final").doesNotContain("again");
+
+        wallet.replays = true;
+        assertThat(run(command).out()).contains("Final", "Nothing was paid again");
+        assertThat(run(command + " --no-wait").out()).contains("Nothing was paid again");
+    }
+
+    @Test
     void shouldShowWhatAnApprovalPays() {
         String approval = "{'id':'a1','walletId':'c','requestedBy':'till','transfer':{'recipient':'rns1phanako',%s}%s}";
         String reclaim =

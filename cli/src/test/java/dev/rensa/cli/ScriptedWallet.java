@@ -30,6 +30,9 @@ final class ScriptedWallet implements AutoCloseable {
         server.start();
     }
 
+    /** Whether it says that it has accepted each request before. */
+    volatile boolean replays;
+
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
@@ -46,6 +49,7 @@ final class ScriptedWallet implements AutoCloseable {
 
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
+            exchange.getResponseHeaders().set("Idempotency-Replayed", String.valueOf(replays));
             String path =
                     exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);

@@ -125,7 +125,8 @@ public final class PayoutOrder {
     public PayoutSummary send() {
         return calls.http.send(
                 request.apply(options).idempotencyKey(key),
-                json -> new PayoutSummary(json.with("id", json.text("id"))));
+                (json, repeated) ->
+                        new PayoutSummary(json.with("id", json.text("id")).with("repeated", repeated ? true : null)));
     }
 
     /** Like {@link #sendAndWait(Duration, Consumer)} with the client's wait time. */

@@ -1,22 +1,22 @@
 package dev.rensa.bench.wallet;
 
-import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.bench.network.DefaultNetwork;
 import dev.rensa.bench.report.Figure;
 import dev.rensa.bench.report.Report;
 import dev.rensa.bench.report.Rounds;
+import dev.rensa.cli.rest.NodeClient;
 import dev.rensa.client.PayoutOrder;
 import dev.rensa.client.RensaWallet;
 import dev.rensa.client.amount.Quantity;
 import dev.rensa.client.request.NewAsset;
 import dev.rensa.client.request.PayoutEntry;
+import dev.rensa.network.cluster.FundedAccount;
 import dev.rensa.network.cluster.LocalNode;
 import dev.rensa.network.cluster.LocalWallet;
 import dev.rensa.protocol.address.Address;
+import dev.rensa.protocol.api.asset.OperationView;
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.protocol.transaction.AssetTransaction;
-import dev.rensa.protocol.api.asset.OperationView;
-import dev.rensa.cli.rest.NodeClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,14 +36,12 @@ public final class PayoutBench {
 
     private final Report report;
     private final int lines;
-    
 
     private record Payout(double acceptedMillis, double finalMillis, double walletCpuMillis, double nodesCpuMillis) {}
 
     public PayoutBench(Report report, int lines) {
         this.report = report;
         this.lines = lines;
-        
     }
 
     /** Fails unless the blocks pay each recipient exactly once. */
@@ -98,7 +96,9 @@ public final class PayoutBench {
                     .flatMap(operation -> OperationView.recipientOf(operation).stream())
                     .forEach(recipient -> paid.merge(recipient, 1, Integer::sum));
         }
-        long wrong = recipients.stream().filter(key -> paid.getOrDefault(key, 0) != 1).count();
+        long wrong = recipients.stream()
+                .filter(key -> paid.getOrDefault(key, 0) != 1)
+                .count();
         if (wrong > 0) {
             throw new IllegalStateException(wrong + " recipients were not paid exactly once");
         }

@@ -28,6 +28,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,10 +129,14 @@ public final class PayoutCommand {
         }
         preview(rows, PREVIEW_LINES).lines().forEach(terminal::note);
         terminal.confirm(what + ". Go on?");
-        PayoutSummary payout = send(order, payer, rows, sending);
+        AtomicBoolean repeated = new AtomicBoolean();
+        PayoutSummary payout = send(order, payer, rows, sending, repeated);
         terminal.result(payout.json());
         terminal.say((payout.finalLines() == payout.lines() ? "Final: " : "Accepted, not final yet: ") + what + ".");
         terminal.say("  payout " + payout.id() + ", idempotency key " + payout.idempotencyKey());
+        if (repeated.get() || payout.isRepeated()) {
+            terminal.say("  This payout was requested before with the same key. Nothing was paid again.");
+        }
     }
 
     private RensaWallet payer(@Nullable Asset asset, Sending sending) {
@@ -209,13 +214,14 @@ public final class PayoutCommand {
         return rows.size() > limit ? table.row("…", "--preview shows all") : table;
     }
 
-    private static PayoutSummary send(PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending) {
+    private static PayoutSummary send(
+            PayoutOrder order, RensaWallet payer, List<Row> rows, Sending sending, AtomicBoolean repeated) {
         try {
             PayoutSummary payout = sending.guarded(progress -> sending.waits()
-                    ? order.sendAndWait(
-                            sending.timeout(),
-                            now -> progress.show(
-                                    now.finalLines() + " of " + Display.count(now.lines(), "line") + " final"))
+                    ? order.sendAndWait(sending.timeout(), now -> {
+                        repeated.compareAndSet(false, now.isRepeated());
+                        progress.show(now.finalLines() + " of " + Display.count(now.lines(), "line") + " final");
+                    })
                     : order.send());
             if (payout.openLines() == 0 && payout.unpaidLines() > 0) {
                 throw new PayoutIncompleteException(payout, null);

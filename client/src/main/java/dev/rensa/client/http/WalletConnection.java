@@ -17,6 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -99,13 +103,26 @@ public final class WalletConnection implements AutoCloseable {
 
     /** The same, with a reader that throws {@link IllegalArgumentException} for an answer that it cannot use. */
     public <T> T send(HttpCall call, Function<JsonObject, T> reader) {
+        return send(call, (json, repeated) -> reader.apply(json));
+    }
+
+    /** The same. The reader also learns whether the wallet had accepted the call before this client first sent it. */
+    public <T> T send(HttpCall call, BiFunction<JsonObject, Boolean, T> reader) {
+        AtomicInteger attempts = new AtomicInteger();
         return repeat(call, () -> {
-            byte[] body = exchange(call, HttpResponse.BodySubscribers.ofByteArray());
+            boolean isFirst = attempts.incrementAndGet() == 1;
+            AtomicBoolean replayed = new AtomicBoolean();
+            byte[] body = exchange(
+                    call,
+                    HttpResponse.BodySubscribers.ofByteArray(),
+                    headers -> replayed.set(
+                            headers.allValues("Idempotency-Replayed").contains("true")));
             try {
                 return reader.apply(
                         body.length == 0
                                 ? JsonObject.EMPTY
-                                : JsonObject.parse(new String(body, StandardCharsets.UTF_8)));
+                                : JsonObject.parse(new String(body, StandardCharsets.UTF_8)),
+                        isFirst && replayed.get());
             } catch (IllegalArgumentException e) {
                 throw FailedAttempt.unreadable(base, e);
             }
@@ -114,13 +131,13 @@ public final class WalletConnection implements AutoCloseable {
 
     /** Sends a call and returns its body unchanged. It fails like {@link #json}. */
     public byte[] bytes(HttpCall call) {
-        return repeat(call, () -> exchange(call, HttpResponse.BodySubscribers.ofByteArray()));
+        return repeat(call, () -> exchange(call, HttpResponse.BodySubscribers.ofByteArray(), headers -> {}));
     }
 
     /** Opens an endless answer, in one attempt. It fails like {@link #json}. */
     public StreamedLines lines(HttpCall call) {
         try {
-            return exchange(call, new StreamedLines().subscriber());
+            return exchange(call, new StreamedLines().subscriber(), headers -> {});
         } catch (FailedAttempt failure) {
             throw failure.unchanged(call);
         }
@@ -174,11 +191,13 @@ public final class WalletConnection implements AutoCloseable {
     }
 
     /** The JDK's own time limit ends with the headers, so this one waits for the body as well. */
-    private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success) throws FailedAttempt {
+    private <T> T exchange(HttpCall call, HttpResponse.BodySubscriber<T> success, Consumer<HttpHeaders> headers)
+            throws FailedAttempt {
         if (closed) {
             throw new IllegalStateException("this client of Rensa is closed");
         }
         CompletableFuture<HttpResponse<Attempt<T>>> answer = http.sendAsync(request(call), head -> {
+            headers.accept(head.headers());
             boolean succeeded = head.statusCode() / 100 == 2;
             if (succeeded && (!call.needsStrictHandling() || wasStrict(head.headers()))) {
                 return HttpResponse.BodySubscribers.mapping(success, body -> () -> body);

@@ -29,6 +29,11 @@ public record PayoutSummary(JsonObject json) {
         return json.text("idempotencyKey");
     }
 
+    /** Whether the wallet had accepted it earlier. Only the first answer to an order tells. */
+    public boolean isRepeated() {
+        return json.has("repeated");
+    }
+
     /** The number of all lines. */
     public int lines() {
         return json.integer("lines");

@@ -1,14 +1,13 @@
 package dev.rensa.service.database;
 
-
 import io.agroal.api.AgroalDataSource;
-import java.util.concurrent.ConcurrentHashMap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -205,7 +204,8 @@ public class Database {
             T result = DatabaseTransaction.run(
                     source,
                     connection -> begin(connection, beforeWriting),
-                    connection -> call.with(sql(connection)), Connection::commit,
+                    connection -> call.with(sql(connection)),
+                    Connection::commit,
                     DatabaseTransaction::rollBack);
             lastWriteFailure = null;
             return result;
@@ -224,7 +224,7 @@ public class Database {
         Connection own = connection.unwrap(Connection.class);
         StatementCache cache = caches.get(own);
         if (cache == null) {
-            
+
             caches.values().removeIf(StatementCache::isClosed);
             cache = new StatementCache(own);
             caches.put(own, cache);

@@ -87,12 +87,12 @@ public final class Sql {
         }
         int count = count(sql);
         return prepared(sql, statement -> {
- for (T item : items) {
+            for (T item : items) {
                 bind(statement, count, parameters.apply(item));
                 statement.addBatch();
             }
             return statement.executeBatch();
- });
+        });
     }
 
     public <T> List<T> query(String sql, RowMapper<T> mapper, @Nullable Object... parameters) throws SQLException {

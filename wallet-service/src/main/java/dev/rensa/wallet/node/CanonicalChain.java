@@ -1,7 +1,5 @@
 package dev.rensa.wallet.node;
 
-import java.util.Deque;
-import java.util.ArrayDeque;
 import dev.rensa.protocol.api.AccountView;
 import dev.rensa.protocol.api.FeesView;
 import dev.rensa.protocol.api.StatusView;
@@ -11,6 +9,8 @@ import dev.rensa.protocol.crypto.TransactionId;
 import dev.rensa.service.node.NodeRefusalException;
 import dev.rensa.service.node.NodeUnavailableException;
 import dev.rensa.wallet.node.Node.BlockPosition;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 

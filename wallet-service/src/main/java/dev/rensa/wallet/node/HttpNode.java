@@ -1,13 +1,12 @@
 package dev.rensa.wallet.node;
 
-import dev.rensa.protocol.codec.ByteReader;
-import java.util.ArrayList;
 import dev.rensa.protocol.api.BatchView;
 import dev.rensa.protocol.api.MempoolPage;
 import dev.rensa.protocol.api.TransactionView;
 import dev.rensa.protocol.api.route.NodeApi;
 import dev.rensa.protocol.api.route.QuorumApi;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.codec.ByteReader;
 import dev.rensa.protocol.codec.ByteWriter;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.protocol.crypto.TransactionId;
@@ -20,6 +19,7 @@ import dev.rensa.service.node.RestNode;
 import dev.rensa.wallet.node.Node.BlockPosition;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -36,8 +36,9 @@ public final class PayoutSubmitter {
         PayoutRequest request = payout.request();
         WalletId wallet = request.from().wallet();
         String key = request.idempotencyKey();
-        boolean skipsPolicy = rules.policy(wallet.value()).isEmpty() || payouts.isRepeated(request.network(), wallet, key);
- List<String> counted = skipsPolicy
+        boolean skipsPolicy =
+                rules.policy(wallet.value()).isEmpty() || payouts.isRepeated(request.network(), wallet, key);
+        List<String> counted = skipsPolicy
                 ? List.of()
                 : rules.passAll(
                         wallet.value(),

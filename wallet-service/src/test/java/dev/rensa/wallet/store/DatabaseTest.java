@@ -1,12 +1,12 @@
 package dev.rensa.wallet.store;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import dev.rensa.service.database.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rensa.protocol.crypto.PublicKey;
 import dev.rensa.service.database.DatabaseException;
+import dev.rensa.service.database.Sql;
 import dev.rensa.wallet.fixture.TestDatabase;
 import dev.rensa.wallet.key.Contact;
 import io.agroal.api.AgroalDataSource;
@@ -125,7 +125,8 @@ class DatabaseTest {
         List<Long> nested = pooled.snapshot(sql -> sql.query(select, row -> sql.number(select, row.getLong(1)), 0));
         assertThat(nested).containsExactly(1L, 2L, 3L, 4L);
         // SQLite refuses this while any statement of the connection is in progress.
-        assertThatCode(() -> TestDatabase.of(pool).copyTo(directory.resolve("copy"))).doesNotThrowAnyException();
+        assertThatCode(() -> TestDatabase.of(pool).copyTo(directory.resolve("copy")))
+                .doesNotThrowAnyException();
     }
 
     private List<String> names() {

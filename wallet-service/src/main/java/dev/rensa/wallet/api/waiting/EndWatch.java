@@ -77,7 +77,7 @@ class EndWatch implements AutoCloseable {
             if (wait.isPayout()) {
                 arrivals.release();
             } else if (ended.containsKey(wait.id())) {
- wait.over().complete(Optional.of(ended.get(wait.id())));
+                wait.over().complete(Optional.of(ended.get(wait.id())));
             }
         }
     }

@@ -1,12 +1,11 @@
 package dev.rensa.wallet.api.waiting;
 
-import dev.rensa.wallet.transfer.Transfer;
-import java.util.function.Function;
 import dev.rensa.service.database.DatabaseException;
 import dev.rensa.service.http.PreferHeader;
 import dev.rensa.wallet.api.view.PayoutPresenter;
 import dev.rensa.wallet.api.view.Presenter;
 import dev.rensa.wallet.api.view.Views;
+import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferStore;
 import io.quarkus.virtual.threads.VirtualThreads;
@@ -17,7 +16,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;

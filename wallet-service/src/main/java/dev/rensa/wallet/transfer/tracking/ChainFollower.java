@@ -317,8 +317,8 @@ final class ChainFollower {
      * read are connected first.
      */
     private static Optional<Block> read(CanonicalChain chain, long height, long fork, long target) {
- try {
- return chain.block(height, target);
+        try {
+            return chain.block(height, target);
         } catch (UnknownHistoryException e) {
             if (height == fork + 1) {
                 throw e;

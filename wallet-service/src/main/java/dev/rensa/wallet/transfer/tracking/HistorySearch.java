@@ -113,7 +113,9 @@ final class HistorySearch {
         long last = Math.min(end, from + (network.isQuorum() ? MAX_SMALL_BLOCKS : MAX_BLOCKS_PER_ROUND) - 1);
         List<Block> blocks = new ArrayList<>();
         long bytes = 0;
-        for (long height = from; height <= last && (blocks.size() < MAX_BLOCKS_PER_ROUND || bytes < MAX_SMALL_BYTES); height++) {
+        for (long height = from;
+                height <= last && (blocks.size() < MAX_BLOCKS_PER_ROUND || bytes < MAX_SMALL_BYTES);
+                height++) {
             monitor.report();
             Optional<Block> block = chain.block(height, last);
             if (block.isEmpty() || follower.contradicts(block.get())) {
@@ -121,7 +123,7 @@ final class HistorySearch {
                 return Optional.empty();
             }
             blocks.add(block.get());
- bytes += block.get().size();
+            bytes += block.get().size();
         }
         return Optional.of(blocks);
     }
