@@ -83,7 +83,10 @@ public final class Bench {
             case 'e' -> StartBench.run(report, run);
             case 'f' -> {
                 singleRequests(report, run, options);
-                SubmissionBench.run(report, run, options.submissions());
+                // Other programs have no batches to compare with.
+                if (!options.otherPrograms()) {
+                    SubmissionBench.run(report, run, options.submissions());
+                }
             }
             case 'g' -> ExplorerBench.run(report, run, options.transfers(), options.accounts(), options.seconds());
             case 'h' -> LiveBench.run(report, run, options.seconds());

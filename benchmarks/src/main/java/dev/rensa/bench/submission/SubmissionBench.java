@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 /** (f) Transfers a second that a node takes into its mempool, in both forms of a batch. */
 public final class SubmissionBench {
 
+    private static final int CONNECTIONS = 4;
     private static final int SENDERS_PER_CONNECTION = 8;
     private static final int BATCH = 1_000;
 
@@ -29,9 +30,6 @@ public final class SubmissionBench {
     private static final long HASHES_PER_SECOND = 60_000;
 
     private static final int BLOCK_BYTES = 16 << 20;
-
-    /** A way of submitting: how many connections, how many transfers on each, and what sends one batch. */
-    private record Format(String name, int connections, int batches, int batchSize, Sender sender) {}
 
     @FunctionalInterface
     private interface Sender {
@@ -42,52 +40,48 @@ public final class SubmissionBench {
 
     private SubmissionBench() {}
 
-    /** Measures with {@code transfers} a way. */
+    /** Measures with {@code transfers} per form. Both forms send the same transfers, because signing takes longest. */
     public static void run(Report report, Path directory, int transfers) {
-        List<Format> formats = List.of(
-                new Format("JSON lines", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::lines),
-                new Format("packed binary", 4, Math.max(1, transfers / 4 / BATCH), BATCH, SubmissionBench::packed));
-        int connections = formats.stream().mapToInt(Format::connections).sum();
-        // Each way twice: the first time warms the node up.
-        List<FundedAccount> accounts = IntStream.range(0, 2 * connections * SENDERS_PER_CONNECTION)
+        List<FundedAccount> accounts = IntStream.range(0, 2 * CONNECTIONS * SENDERS_PER_CONNECTION)
                 .mapToObj(FundedAccount::new)
                 .toList();
         Genesis genesis = TestGenesis.of("bench", HASHES_PER_SECOND, BLOCK_BYTES, accounts);
+        int batches = Math.max(1, transfers / CONNECTIONS / BATCH);
+        List<SignedLoad> loads = IntStream.range(0, 2 * CONNECTIONS)
+                .mapToObj(i -> accounts.subList(i * SENDERS_PER_CONNECTION, (i + 1) * SENDERS_PER_CONNECTION))
+                .map(own -> SignedLoad.sign(genesis, own, batches, BATCH))
+                .toList();
+        add(report, "JSON lines", measure(directory.resolve("lines"), genesis, SubmissionBench::lines, loads));
+        add(report, "packed binary", measure(directory.resolve("packed"), genesis, SubmissionBench::packed, loads));
+    }
+
+    private static void add(Report report, String form, double perSecond) {
+        String note = "%d connections, %d a request, client on the same machine".formatted(CONNECTIONS, BATCH);
+        report.add(Figure.of("f", "submission by " + form, perSecond, "transfers/s", report.ceilingAround(), note));
+    }
+
+    /** Starts a new node. The first half of the loads only warms it up. */
+    private static double measure(Path directory, Genesis genesis, Sender form, List<SignedLoad> loads) {
         Map<String, String> settings = Map.of("rensa.mining.max-hashes-per-second", Long.toString(HASHES_PER_SECOND));
         try (LocalNetwork network = new LocalNetwork(directory, 1, genesis, settings)) {
             network.start(1);
-            int first = 0;
-            for (Format format : formats) {
-                int width = format.connections() * SENDERS_PER_CONNECTION;
-                measure(network, genesis, format, accounts.subList(first, first + width));
-                double perSecond =
-                        measure(network, genesis, format, accounts.subList(first + width, first + 2 * width));
-                first += 2 * width;
-                report.add(Figure.of(
-                        "f",
-                        "submission by " + format.name(),
-                        perSecond,
-                        "transfers/s",
-                        report.ceilingAround(),
-                        "%d connections, %d a request, client on the same machine"
-                                .formatted(format.connections(), format.batchSize())));
-            }
+            NodeClient node = network.nodes().getFirst().client();
+            send(node, genesis, form, loads.subList(0, CONNECTIONS));
+            return send(node, genesis, form, loads.subList(CONNECTIONS, loads.size()));
         }
     }
 
-    private static double measure(LocalNetwork network, Genesis genesis, Format format, List<FundedAccount> accounts) {
-        NodeClient node = network.nodes().getFirst().client();
-        List<ToIntFunction<Integer>> senders = new ArrayList<>();
-        for (int c = 0; c < format.connections(); c++) {
-            List<FundedAccount> own = accounts.subList(c * SENDERS_PER_CONNECTION, (c + 1) * SENDERS_PER_CONNECTION);
-            SignedLoad load = SignedLoad.sign(genesis, own, format.batches(), format.batchSize());
-            senders.add(format.sender().prepare(node, load, genesis.addressPrefix()));
-        }
+    /** Sends each load on a connection of its own, and returns the transfers per second. */
+    private static double send(NodeClient node, Genesis genesis, Sender form, List<SignedLoad> loads) {
+        List<ToIntFunction<Integer>> senders = loads.stream()
+                .map(load -> form.prepare(node, load, genesis.addressPrefix()))
+                .toList();
+        int batches = loads.getFirst().batches();
         long began = System.nanoTime();
         long accepted = 0;
-        try (ExecutorService threads = Executors.newFixedThreadPool(format.connections())) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
             List<Future<Integer>> answers = senders.stream()
-                    .map(sender -> threads.submit(() -> IntStream.range(0, format.batches())
+                    .map(sender -> threads.submit(() -> IntStream.range(0, batches)
                             .map(sender::applyAsInt)
                             .sum()))
                     .toList();
@@ -95,15 +89,15 @@ public final class SubmissionBench {
                 accepted += answer.get();
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("submission by " + format.name() + " failed", e);
+            throw new IllegalStateException("a batch could not be submitted", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         double seconds = (System.nanoTime() - began) / 1e9;
-        long sent = (long) format.connections() * format.batches() * format.batchSize();
+        long sent = (long) CONNECTIONS * batches * BATCH;
         if (accepted != sent) {
             throw new IllegalStateException(
-                    "of %,d transfers by %s only %,d were accepted".formatted(sent, format.name(), accepted));
+                    "of %,d transfers only %,d were accepted".formatted(sent, accepted));
         }
         return accepted / seconds;
     }
