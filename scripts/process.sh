@@ -109,7 +109,7 @@ process_start() {
     else
         [ "${name%%-*}" = node ] || set -- -XX:+UseSerialGC "$@"
         set -- "$JAVA_HOME/bin/java" -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
-            -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=8 \
+            -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=8 -XX:MetaspaceSize=128m \
             --sun-misc-unsafe-memory-access=allow "$@" -jar "$(build_artifact "${name%%-*}-service")"
     fi
     (

@@ -81,9 +81,8 @@ public final class SubmissionBench {
         long accepted = 0;
         try (ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
             List<Future<Integer>> answers = senders.stream()
-                    .map(sender -> threads.submit(() -> IntStream.range(0, batches)
-                            .map(sender::applyAsInt)
-                            .sum()))
+                    .map(sender -> threads.submit(() ->
+                            IntStream.range(0, batches).map(sender::applyAsInt).sum()))
                     .toList();
             for (Future<Integer> answer : answers) {
                 accepted += answer.get();
@@ -96,8 +95,7 @@ public final class SubmissionBench {
         double seconds = (System.nanoTime() - began) / 1e9;
         long sent = (long) CONNECTIONS * batches * BATCH;
         if (accepted != sent) {
-            throw new IllegalStateException(
-                    "of %,d transfers only %,d were accepted".formatted(sent, accepted));
+            throw new IllegalStateException("of %,d transfers only %,d were accepted".formatted(sent, accepted));
         }
         return accepted / seconds;
     }

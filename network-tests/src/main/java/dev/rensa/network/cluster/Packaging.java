@@ -81,6 +81,7 @@ public enum Packaging {
                 "-XX:FreqInlineSize=100",
                 "-XX:InlineSmallCode=1000",
                 "-XX:MaxInlineLevel=8",
+                "-XX:MetaspaceSize=128m",
                 "--enable-native-access=ALL-UNNAMED"));
         Stream.ofNullable(System.getProperty("service.jvm.option")).forEach(command::add);
         command.addAll(options);
