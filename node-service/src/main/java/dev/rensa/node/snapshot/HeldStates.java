@@ -2,9 +2,12 @@ package dev.rensa.node.snapshot;
 
 import dev.rensa.node.chain.state.CheckpointState;
 import dev.rensa.node.peer.link.Timers;
+import dev.rensa.node.peer.message.NodeKey;
 import dev.rensa.protocol.crypto.BlockHash;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -27,6 +30,7 @@ final class HeldStates {
 
     private static final class Held {
         private final CheckpointState state;
+        private final Set<NodeKey> peers = new HashSet<>();
         private boolean requested = true;
         private int periods;
 
@@ -44,16 +48,31 @@ final class HeldStates {
         return Optional.ofNullable(held.get(block)).map(it -> it.state);
     }
 
-    /** Records a request. A download that has begun is not ended to make room for another. */
-    void requested(CheckpointState state) {
+    /**
+     * Records a request. A download that has begun is not ended to make room for another. A peer holds only the state
+     * that it asked for last, so that it cannot take all places.
+     */
+    void requested(NodeKey peer, CheckpointState state) {
+        for (Held other : held.values()) {
+            if (!other.state.block().equals(state.block()) && other.peers.remove(peer) && other.peers.isEmpty()) {
+                release(other);
+            }
+        }
         Held known = held.get(state.block());
         if (known != null) {
+            known.peers.add(peer);
             known.requested = true;
         } else if (held.size() < MAX_HELD && state.hold()) {
             Held added = new Held(state);
+            added.peers.add(peer);
             held.put(state.block(), added);
             endPeriod(added);
         }
+    }
+
+    /** The peer's state stays until its period ends, because the peer may return. */
+    void disconnected(NodeKey peer) {
+        held.values().forEach(it -> it.peers.remove(peer));
     }
 
     private void endPeriod(Held it) {
@@ -61,7 +80,12 @@ final class HeldStates {
             it.requested = false;
             timers.after(PERIOD_MILLIS, () -> endPeriod(it));
         } else {
-            held.remove(it.state.block());
+            release(it);
+        }
+    }
+
+    private void release(Held it) {
+        if (held.remove(it.state.block(), it)) {
             it.state.release();
         }
     }

@@ -34,12 +34,13 @@ public final class SnapshotServer {
     }
 
     public void disconnected(NodeKey key) {
+        held.disconnected(key);
         answers.disconnected(key);
     }
 
     /** Takes a {@link Message.GetStateRoots} or a {@link Message.GetStateChunk}. */
     public void asked(PeerLink link, Message request) {
-        find(blockOf(request)).ifPresent(held::requested);
+        find(blockOf(request)).ifPresent(state -> held.requested(link.key(), state));
         if (!answers.offer(link, request, _ -> true)) {
             AnswersInOrder.refuse(link);
         }

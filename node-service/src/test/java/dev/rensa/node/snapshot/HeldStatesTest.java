@@ -8,7 +8,7 @@ import dev.rensa.node.chain.state.CheckpointState;
 import dev.rensa.node.chain.storage.InMemoryStorage;
 import dev.rensa.node.peer.message.Message;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A download that takes longer than the chain keeps its state. */
@@ -22,7 +22,7 @@ class HeldStatesTest {
 
     @Test
     void shouldServeAnOldStateUntilNobodyAsksForIt() {
-        CheckpointState state = beginDownload();
+        CheckpointState state = beginDownload(peer);
         passCheckpoints(3);
 
         timers.pass(HeldStates.PERIOD_MILLIS - 1);
@@ -35,7 +35,7 @@ class HeldStatesTest {
 
     @Test
     void shouldNotKeepAStateForEverForAPeerThatKeepsAsking() {
-        CheckpointState state = beginDownload();
+        CheckpointState state = beginDownload(peer);
         passCheckpoints(3);
 
         for (int period = 0; period < HeldStates.MAX_PERIODS; period++) {
@@ -48,18 +48,26 @@ class HeldStatesTest {
 
     @Test
     void shouldKeepTheEarlierDownloadsWhenTooManyBegin() {
-        List<CheckpointState> states = Stream.generate(this::beginDownload)
-                .limit(HeldStates.MAX_HELD + 1)
+        List<CheckpointState> states = IntStream.rangeClosed(0, HeldStates.MAX_HELD)
+                .mapToObj(other -> beginDownload(new JoinStranger(2 + other)))
                 .toList();
         passCheckpoints(3);
 
         assertThat(states).filteredOn(this::isServed).isEqualTo(states.subList(0, HeldStates.MAX_HELD));
     }
 
-    private CheckpointState beginDownload() {
+    @Test
+    void shouldKeepOnlyTheStateThatAPeerAskedForLast() {
+        List<CheckpointState> states = List.of(beginDownload(peer), beginDownload(peer));
+        passCheckpoints(3);
+
+        assertThat(states).filteredOn(this::isServed).containsExactly(states.getLast());
+    }
+
+    private CheckpointState beginDownload(JoinStranger from) {
         passCheckpoints(1);
         CheckpointState state = cafe.chain().committedStates().getFirst().state();
-        assertThat(isServed(state)).isTrue();
+        assertThat(isServed(from, state)).isTrue();
         return state;
     }
 
@@ -68,7 +76,11 @@ class HeldStatesTest {
     }
 
     private boolean isServed(CheckpointState state) {
-        server.asked(peer, new Message.GetStateChunk(state.block(), 0, 1, 0));
-        return !((Message.StateChunk) peer.takeTruth()).buckets().isEmpty();
+        return isServed(peer, state);
+    }
+
+    private boolean isServed(JoinStranger from, CheckpointState state) {
+        server.asked(from, new Message.GetStateChunk(state.block(), 0, 1, 0));
+        return !((Message.StateChunk) from.takeTruth()).buckets().isEmpty();
     }
 }
