@@ -53,7 +53,7 @@ public final class Bench {
         }
         NODES.setLevel(Level.WARNING);
         Files.createDirectories(work);
-        Report report = new Report();
+        Report report = new Report(options.ceilingTime());
         for (char part : options.parts().toCharArray()) {
             run(part, report, work, options);
         }

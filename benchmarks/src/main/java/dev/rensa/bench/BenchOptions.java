@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param soak (o) duration and traffic
  * @param round (m, q) coin transfers of a round; (p) four times the payments of a step
  * @param spacingMillis (q) least time between blocks; empty for the default of a new network
+ * @param ceilingTime how long each measurement of the signature ceiling takes
  * @param markdown file for the table; empty for none
  */
 record BenchOptions(
@@ -59,6 +60,7 @@ record BenchOptions(
         SoakBench.Plan soak,
         int round,
         OptionalInt spacingMillis,
+        Duration ceilingTime,
         String markdown) {
 
     static final String ALL_PARTS = "abcdefghijklmnpq";
@@ -139,6 +141,7 @@ record BenchOptions(
                 soak(values, quick),
                 number("--round", value.apply("--round")),
                 optionalNumber("--spacing", value.apply("--spacing")),
+                Duration.ofMillis(quick ? 300 : 3_000),
                 value.apply("--markdown"));
     }
 

@@ -26,6 +26,8 @@ class BenchIT {
 
         Outcome outcome = RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("RENSA_HOME", home)
+                // These processes end before the optimising compiler pays off.
+                .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
                 .run(("bench abcfij --quick --networks 1 --seconds 2 --transfers 10000 --accounts 1000 --peers 1"
                                 + " --nodes 3 --holders 50 --markdown " + table)
                         .split(" "));

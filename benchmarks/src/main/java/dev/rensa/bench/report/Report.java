@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,12 +13,14 @@ import java.util.Locale;
 public final class Report {
 
     private final List<Figure> figures = new ArrayList<>();
+    private final Duration ceilingTime;
     private final double firstCeiling;
     private double lastCeiling;
 
     /** Measures the ceiling first, so that every figure of the run has the machine of the moment beside it. */
-    public Report() {
-        this.firstCeiling = SignatureCeiling.measure();
+    public Report(Duration ceilingTime) {
+        this.ceilingTime = ceilingTime;
+        this.firstCeiling = SignatureCeiling.measure(ceilingTime);
         this.lastCeiling = firstCeiling;
         say("%s", Machine.describe());
         say("signature checks a second, all cores: %,.0f", firstCeiling);
@@ -36,7 +39,7 @@ public final class Report {
      */
     public double ceilingAround() {
         double before = lastCeiling;
-        lastCeiling = SignatureCeiling.measure();
+        lastCeiling = SignatureCeiling.measure(ceilingTime);
         return (before + lastCeiling) / 2;
     }
 

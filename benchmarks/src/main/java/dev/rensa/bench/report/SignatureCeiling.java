@@ -13,21 +13,20 @@ import java.util.concurrent.atomic.LongAdder;
 /** How many signatures of transactions this machine checks a second on all its cores: the limit of everything else. */
 public final class SignatureCeiling {
 
-    private static final Duration WARM_UP = Duration.ofMillis(500);
-    private static final Duration MEASURED = Duration.ofSeconds(3);
+    private static final int WARM_UP_PART = 6;
     private static final int SAMPLES = 512;
 
     private SignatureCeiling() {}
 
     /** Verifications a second, all cores together. */
-    public static double measure() {
+    public static double measure(Duration duration) {
         FundedAccount account = new FundedAccount(0);
         List<Transaction> transactions = new ArrayList<>();
         for (int i = 0; i < SAMPLES; i++) {
             transactions.add(account.transfer(BlockHash.ZERO, account.publicKey(), Amount.ofMon(1), Amount.ZERO));
         }
-        run(transactions, WARM_UP);
-        return run(transactions, MEASURED);
+        run(transactions, duration.dividedBy(WARM_UP_PART));
+        return run(transactions, duration);
     }
 
     private static double run(List<Transaction> transactions, Duration duration) {
