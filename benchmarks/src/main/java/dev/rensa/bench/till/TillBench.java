@@ -27,7 +27,6 @@ public final class TillBench {
     private static final int VALIDATORS = 4;
     private static final int CUSTOMERS = 10;
     private static final int PAYMENTS_PER_SECOND = 50;
-    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(5);
     private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(10);
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -55,7 +54,7 @@ public final class TillBench {
     public static void run(Report report, Path directory, Duration measured) {
         try (DefaultNetwork validators = new DefaultNetwork(directory, VALIDATORS, List.of(), Map.of())) {
             TillBench bench = new TillBench(report, validators);
-            bench.measure("just started", atMost(measured, LONGEST_WARM_UP));
+            bench.measure("just started", measured.dividedBy(2));
             bench.measure("warm", measured);
             bench.checkIdle(atMost(measured, LONGEST_IDLE));
             validators.network().nodes().getLast().kill();
@@ -71,7 +70,7 @@ public final class TillBench {
         long height = height();
         Duration nodesBefore = nodesCpu();
         Duration walletBefore = wallet.cpuTime();
-        double[] millis = pay(Math.toIntExact(duration.toSeconds() * PAYMENTS_PER_SECOND));
+        double[] millis = pay(Math.toIntExact(duration.toMillis() * PAYMENTS_PER_SECOND / 1_000));
         long blocks = height() - height;
         String load =
                 "%,d payments at %d/s in %,d blocks; CPU time: %.1f ms per block and node, %.1f ms per payment in the wallet"
