@@ -30,8 +30,9 @@ import java.util.stream.Collectors;
 
 /** (p) How much node, wallet and explorer grow for a payment and for a block. Both databases share one network. */
 public final class DiskBench {
-    private static final int VALIDATORS = 4;
-    private static final int PAYMENTS_PER_QUIET_BLOCK = 20;
+    /** More would take most of the time of a run, and only add their signatures to each block. */
+    private static final int VALIDATORS = 1;
+    private static final int PAYMENTS_PER_QUIET_BLOCK = 10;
     private static final Duration BOUND = Duration.ofMinutes(5);
     private static final List<String> DATABASES = List.of("SQLite", "PostgreSQL");
 
@@ -82,10 +83,9 @@ public final class DiskBench {
     }
 
     private void run(Path directory) {
-        // The spacing changes no size.
         try (BenchPostgres postgres = new BenchPostgres(directory);
                 DefaultNetwork validators =
-                        new DefaultNetwork(directory, VALIDATORS, List.of(payer), Map.of(), "--interval", "20")) {
+                        new DefaultNetwork(directory, VALIDATORS, List.of(payer), Map.of())) {
             try {
                 validators.start();
                 startServices(validators.network(), postgres);
