@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 public final class DiskBench {
     /** More would take most of the time of a run, and only add their signatures to each block. */
     private static final int VALIDATORS = 1;
+
     private static final int PAYMENTS_PER_QUIET_BLOCK = 10;
     private static final Duration BOUND = Duration.ofMinutes(5);
     private static final List<String> DATABASES = List.of("SQLite", "PostgreSQL");
@@ -84,8 +85,7 @@ public final class DiskBench {
 
     private void run(Path directory) {
         try (BenchPostgres postgres = new BenchPostgres(directory);
-                DefaultNetwork validators =
-                        new DefaultNetwork(directory, VALIDATORS, List.of(payer), Map.of())) {
+                DefaultNetwork validators = new DefaultNetwork(directory, VALIDATORS, List.of(payer), Map.of())) {
             try {
                 validators.start();
                 startServices(validators.network(), postgres);

@@ -1,4 +1,4 @@
-/// Keeps old final payments in a quarter of the space.
+/// Keeps old final payments in a third of the space.
 ///
 /// **Payments are written as rows, and packed later.** The rows of a payment, its events and its operation move into a
 /// compressed segment with those of 15 other payments. A narrow row of fingerprints remains for lookups. Readers ask
