@@ -4,6 +4,8 @@ import dev.rensa.service.database.Dialect;
 import dev.rensa.service.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 /**
@@ -22,6 +24,11 @@ public final class PackingSwitch {
 
     private static final String MARK = "packed history";
     private static final String EVENT_INDEX = "received_event_by_payment";
+
+    /** "packix" in ASCII. */
+    private static final long INDEX_LOCK = 0x7061636b6978L;
+
+    private static final Duration LOCK_PAUSE = Duration.ofMillis(500);
 
     private PackingSwitch() {}
 
@@ -44,14 +51,32 @@ public final class PackingSwitch {
 
     /** Finds the events of a received payment. Other replicas go on paying while it is built. */
     private static void indexEvents(Sql sql, Dialect dialect) throws SQLException {
-        boolean isShared = dialect == Dialect.POSTGRESQL;
-        sql.execute("CREATE INDEX " + (isShared ? "CONCURRENTLY " : "") + "IF NOT EXISTS " + EVENT_INDEX
-                + " ON received_event (payment_id)");
-        String interrupted =
-                "SELECT 1 FROM pg_index WHERE indexrelid = '" + EVENT_INDEX + "'::regclass AND NOT indisvalid";
-        if (isShared && sql.number(interrupted) == 1) {
-            sql.execute("REINDEX INDEX CONCURRENTLY " + EVENT_INDEX);
+        String index = "IF NOT EXISTS " + EVENT_INDEX + " ON received_event (payment_id)";
+        if (dialect == Dialect.SQLITE) {
+            sql.execute("CREATE INDEX " + index);
+            return;
         }
+        // Two builds can deadlock, and so can a build and a statement that waits for this lock.
+        while (sql.number("SELECT 1 WHERE pg_try_advisory_lock(" + INDEX_LOCK + ")") == 0) {
+            if (hasIndex(sql)) {
+                return;
+            }
+            LockSupport.parkNanos(LOCK_PAUSE.toNanos());
+        }
+        try {
+            sql.execute("CREATE INDEX CONCURRENTLY " + index);
+            if (!hasIndex(sql)) {
+                sql.execute("REINDEX INDEX CONCURRENTLY " + EVENT_INDEX);
+            }
+        } finally {
+            sql.execute("SELECT pg_advisory_unlock(" + INDEX_LOCK + ")");
+        }
+    }
+
+    /** An interrupted build leaves an index that is not valid. */
+    private static boolean hasIndex(Sql sql) throws SQLException {
+        return sql.number("SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('" + EVENT_INDEX + "') AND indisvalid")
+                == 1;
     }
 
     static boolean isEnabled(Sql sql) throws SQLException {
