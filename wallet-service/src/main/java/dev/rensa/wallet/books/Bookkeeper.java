@@ -136,7 +136,7 @@ public final class Bookkeeper {
     /** Only the tracker decides which chain counts. A node that is elsewhere changes nothing. */
     private boolean follow(Network network, CanonicalChain chain, BookProgress progress, FollowedBlock followed) {
         BookBlock tip = progress.tip();
-        Optional<List<Block>> recent = nodes.recentBlocks().between(tip.hash(), followed.hash());
+        Optional<List<Block>> recent = nodes.trackedBlocks().between(tip.hash(), followed.hash());
         if (recent.isPresent() && tip.height() >= 0) {
             Iterator<Block> blocks = recent.get().iterator();
             Batch batch = collect(network, _ -> Optional.of(blocks.next()), tip, followed.height(), false);

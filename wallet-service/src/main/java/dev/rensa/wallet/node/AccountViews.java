@@ -54,7 +54,7 @@ public final class AccountViews {
     public AccountView get(PublicKey account) {
         String address = new Address(nodes.requireNetwork().addressPrefix(), account).toString();
         long now = clock.millis();
-        Entry mine = new Entry(now, nodes.recentBlocks().addedCount());
+        Entry mine = new Entry(now, nodes.trackedBlocks().addedCount());
         Entry shared = entries.compute(
                 address,
                 (key, present) -> present != null

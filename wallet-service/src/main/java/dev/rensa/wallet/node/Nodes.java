@@ -48,7 +48,7 @@ public final class Nodes {
     private final NodeRanking ranking;
     private final Clock clock;
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
-    private final RecentBlocks recentBlocks = new RecentBlocks();
+    private final TrackedBlocks trackedBlocks = new TrackedBlocks();
     private volatile @Nullable Network network;
 
     /** On a quorum network, the URL of the node that stays the best one while it keeps up. */
@@ -119,8 +119,8 @@ public final class Nodes {
         }
     }
 
-    public RecentBlocks recentBlocks() {
-        return recentBlocks;
+    public TrackedBlocks trackedBlocks() {
+        return trackedBlocks;
     }
 
     /** The network served, empty until a node has answered. */

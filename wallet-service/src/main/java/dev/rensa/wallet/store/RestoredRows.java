@@ -23,8 +23,9 @@ final class RestoredRows {
                 nowMillis,
                 Transfer.RESTORED,
                 HELD);
+        // A signed transfer may have been reported as final since. It must not be cancelled for its age.
         sql.update(
-                "UPDATE transfer SET version = version + 1, updated_at = ?"
+                "UPDATE transfer SET version = version + 1, updated_at = ?, expires_at = NULL"
                         + " WHERE state IN ('signed', 'submitted', 'mined')",
                 nowMillis);
         sql.update("INSERT INTO transfer_event (transfer_id, version, at, state, actor, cause, seq, untimed)"

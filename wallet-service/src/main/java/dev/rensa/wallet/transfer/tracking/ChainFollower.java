@@ -6,7 +6,7 @@ import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
 import dev.rensa.wallet.node.Network;
-import dev.rensa.wallet.node.RecentBlocks;
+import dev.rensa.wallet.node.TrackedBlocks;
 import dev.rensa.wallet.node.UnknownHistoryException;
 import dev.rensa.wallet.received.IncomeReader;
 import dev.rensa.wallet.received.ReceivedStore;
@@ -54,7 +54,7 @@ final class ChainFollower {
 
     private final FollowedChain recorded;
     private final NavigableMap<Long, BlockHash> followed;
-    private final RecentBlocks recent;
+    private final TrackedBlocks recent;
     private final ForkFinder forks;
     private final FailureLog gaps = new FailureLog(ChainFollower.class);
 
@@ -81,7 +81,7 @@ final class ChainFollower {
             ReconciliationStore reconciliation,
             ReceivedStore received,
             Assets assets,
-            RecentBlocks recent,
+            TrackedBlocks recent,
             TransferWriter writer,
             int confirmations,
             ProgressMonitor monitor) {

@@ -13,6 +13,7 @@ import dev.rensa.wallet.transfer.writer.AccountQueue;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
 import dev.rensa.wallet.transfer.writer.WriterState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jboss.logging.Logger;
 
@@ -23,6 +24,9 @@ import org.jboss.logging.Logger;
 final class OverdueTransfers {
 
     private static final Logger LOG = Logger.getLogger(OverdueTransfers.class);
+
+    /** The writer also renews the leases, so one step must be short. The next check takes the next ones. */
+    private static final int MAX_PER_CHECK = 500;
 
     private final TransferStore store;
     private final long maxFee;
@@ -35,12 +39,15 @@ final class OverdueTransfers {
     /** Signs and commits the cancellations of an account. A stale view is harmless: a mined payment wins. */
     void cancel(WriterState state, AccountQueue queue, AccountView view) {
         long now = state.journal().now();
-        try {
-            for (Transfer transfer : queue.underWay()) {
-                if (transfer.isOverdue(now)
+        List<Transfer> due = queue.underWay().stream()
+                .filter(transfer -> transfer.isOverdue(now)
                         && !transfer.isBeingCancelled()
-                        && Objects.requireNonNull(transfer.nonce()) >= view.nextNonce()
-                        && !wasMined(transfer)) {
+                        && Objects.requireNonNull(transfer.nonce()) >= view.nextNonce())
+                .limit(MAX_PER_CHECK)
+                .toList();
+        try {
+            for (Transfer transfer : due) {
+                if (!wasMined(transfer)) {
                     Amount fee = Amount.ofMon(Math.min(TransferReplacements.leastFee(transfer), maxFee));
                     Order cancellation = transfer.order().cancelling(transfer.sender(), fee);
                     state.sequencer()
@@ -56,6 +63,14 @@ final class OverdueTransfers {
     /** A payment that a restored chain has lost was reported as paid, so it must be paid again at any age. */
     private boolean wasMined(Transfer transfer) {
         return store.history(transfer.id()).stream().anyMatch(step -> step.state() == TransferState.MINED);
+    }
+
+    /** Whether it is being cancelled because its time is over, and not because a client asked for that. */
+    boolean isExpiring(Transfer transfer, long now) {
+        return transfer.isBeingCancelled()
+                && transfer.isOverdue(now)
+                && store.history(transfer.id()).stream()
+                        .noneMatch(step -> step.cause().startsWith(TransferReplacements.ASKED));
     }
 
     /** Ends a transfer whose nonce is used by another transaction. Does not commit. */

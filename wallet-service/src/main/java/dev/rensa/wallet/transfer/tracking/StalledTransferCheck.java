@@ -98,8 +98,14 @@ final class StalledTransferCheck {
         int unanswered = 0;
         for (PublicKey sender : senders) {
             monitor.report();
+            boolean isExtending = false;
             try {
-                check(network, chain, follower, sender);
+                AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
+                // Fast blocks would otherwise put most views ahead of the wallet, and no transfer could end.
+                isExtending = true;
+                follower.extend(chain, view.height());
+                isExtending = false;
+                check(network, chain, follower, sender, view);
                 unanswered = 0;
             } catch (UnknownHistoryException e) {
                 // A node that joined from a snapshot cannot tell whether they were paid.
@@ -110,15 +116,17 @@ final class StalledTransferCheck {
                     throw e;
                 }
             } catch (RuntimeException e) {
+                if (isExtending) {
+                    // The blocks may have been committed all the same. The tracker must read its position again.
+                    throw e;
+                }
                 failures.log("could not check the transfers of " + sender + "; retrying in the next round", e);
             }
         }
     }
 
-    private void check(Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender) {
-        AccountView view = chain.account(new Address(network.addressPrefix(), sender).toString());
-        // Fast blocks would otherwise put most views ahead of the wallet, and no transfer could end.
-        follower.extend(chain, view.height());
+    private void check(
+            Network network, CanonicalChain chain, ChainFollower follower, PublicKey sender, AccountView view) {
         List<Transfer> displaced = new ArrayList<>();
         outbox.add(writer.call(network.hash(), state -> checkQueue(state, sender, view, follower, displaced)));
         // On a shorter chain a gap may be the nonce of a final transfer, which must be paid again instead.
@@ -160,7 +168,7 @@ final class StalledTransferCheck {
         });
     }
 
-    private static void conclude(WriterState state, Transfer transfer, Optional<MinedPosition> place) {
+    private void conclude(WriterState state, Transfer transfer, Optional<MinedPosition> place) {
         if (!isUnpaid(state, transfer)) {
             return;
         }
@@ -175,8 +183,7 @@ final class StalledTransferCheck {
                             transfer.order()
                                     .requireAssets()
                                     .describe(transfer.signing().obstacles().getFirst()));
-        } else if (transfer.isBeingCancelled()
-                && transfer.isOverdue(state.journal().now())) {
+        } else if (overdue.isExpiring(transfer, state.journal().now())) {
             OverdueTransfers.end(state, transfer);
         } else if (transfer.isBeingCancelled()) {
             state.journal()

@@ -201,7 +201,7 @@ public final class Tracker {
                     reconciliationStore,
                     received,
                     assets,
-                    nodes.recentBlocks(),
+                    nodes.trackedBlocks(),
                     writer,
                     confirmations,
                     monitor);

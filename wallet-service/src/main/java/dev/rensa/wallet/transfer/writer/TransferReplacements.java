@@ -30,6 +30,9 @@ public final class TransferReplacements {
     /** The cause of the step that cancels a transfer whose time is over. */
     public static final String OVERDUE = "its time is over, so a payment of 1 mon to its own account is to end it";
 
+    /** How the cause of a client's cancellation begins. */
+    public static final String ASKED = "to be cancelled by ";
+
     private final TransferWriter writer;
     private final Outbox outbox;
 
@@ -74,7 +77,7 @@ public final class TransferReplacements {
                 return state.journal()
                         .end(current, TransferState.FAILED, actor, CANCELLED, "cancelled before anything was signed");
             }
-            if (current.isBeingCancelled()) {
+            if (current.isBeingCancelled() && outbidsItsPayment(current)) {
                 return current;
             }
             long fee = current.order().assets() == null ? leastFee(current) : current.highestFee();
@@ -83,8 +86,16 @@ public final class TransferReplacements {
                             current.withObstacles(List.of()),
                             current.order().cancelling(current.sender(), Amount.ofMon(fee)),
                             actor,
-                            "to be cancelled by " + cancellation(current));
+                            ASKED + cancellation(current));
         });
+    }
+
+    /** The fee of the wallet's own cancellations is limited, and can be too low to replace the payment. */
+    private static boolean outbidsItsPayment(Transfer cancelled) {
+        return cancelled.order().assets() != null
+                || cancelled.transactions().stream()
+                        .filter(cancelled::isPaidBy)
+                        .allMatch(payment -> raised(payment.fee().mon()) <= cancelled.highestFee());
     }
 
     /** The transaction that cancels a transfer, in words. */
@@ -144,7 +155,10 @@ public final class TransferReplacements {
 
     /** Minimum fee in mon to replace a transfer's transactions. Adding 1 mon to it never overflows. */
     public static long leastFee(Transfer transfer) {
-        long fee = transfer.competingFee();
+        return raised(transfer.competingFee());
+    }
+
+    private static long raised(long fee) {
         long more = Math.max(1, Math.ceilDiv(fee, REPLACEMENT_SHARE));
         return fee > Long.MAX_VALUE - 1 - more ? Long.MAX_VALUE - 1 : fee + more;
     }

@@ -14,6 +14,8 @@ import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.writer.TransferReplacements;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,7 @@ class OverdueTransfersTest {
 
     private static final PublicKey SHOP = PublicKey.fromHex("11".repeat(32));
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final String PASSPHRASE = "correct horse battery staple";
 
     @TempDir
     Path directory;
@@ -108,6 +111,43 @@ class OverdueTransfersTest {
         bench.lookUntil(() -> chain.mempoolSize() > 0);
         bench.runUntil(() -> !bench.current(transfer).state().isOpen());
         assertThat(chain.balance(SHOP)).isEqualTo(5);
+    }
+
+    @Test
+    void shouldNotCancelWhatARestoredWalletMayHaveReportedAsPaid() throws IOException {
+        Transfer transfer = submitted(order());
+        byte[] backup = bench.backup(PASSPHRASE);
+        bench.close();
+        chain.loseMempool();
+        clock.pass(HOUR.multipliedBy(2));
+        directory = Files.createDirectory(directory.resolve("restored"));
+        database = TestDatabase.sqlite(directory);
+        start();
+        bench.round();
+
+        bench.restore(backup, PASSPHRASE);
+
+        bench.lookUntil(() -> chain.mempoolSize() > 0);
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen());
+        assertThat(chain.balance(SHOP)).isEqualTo(5);
+    }
+
+    @Test
+    void shouldLetAClientOutbidAPaymentThatTheWalletCannot() {
+        Transfer transfer = submitted(order().withFee(Amount.ofCoins(1)));
+        clock.pass(HOUR.multipliedBy(2));
+        bench.lookUntil(() -> bench.current(transfer).isBeingCancelled());
+
+        bench.engine()
+                .replacements()
+                .cancel(transfer, "alice")
+                .toCompletableFuture()
+                .join();
+
+        assertThat(bench.current(transfer).highestFee()).isEqualTo(110_000_000);
+        bench.awaitReplacement(transfer);
+        bench.runUntil(() -> !bench.current(transfer).state().isOpen());
+        assertThat(bench.current(transfer).state()).isEqualTo(TransferState.REPLACED);
     }
 
     private void start() {

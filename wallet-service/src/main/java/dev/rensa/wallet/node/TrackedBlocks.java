@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** The blocks that the tracker has read last, so that the books need not fetch them again. Thread-safe. */
-public final class RecentBlocks {
+public final class TrackedBlocks {
 
     /** Several seconds of the fastest chain. The books take the blocks once a second. */
     private static final int MAX_BLOCKS = 200;
