@@ -54,14 +54,21 @@ public final class Bench {
         NODES.setLevel(Level.WARNING);
         Files.createDirectories(work);
         Report report = new Report(options.ceilingTime());
-        for (char part : options.parts().toCharArray()) {
-            run(part, report, work, options);
+        int status = 0;
+        try {
+            for (char part : options.parts().toCharArray()) {
+                run(part, report, work, options);
+            }
+        } catch (RuntimeException | AssertionError e) {
+            // The figures of the earlier parts are still written.
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+            status = 1;
         }
         if (!options.markdown().isEmpty()) {
             report.writeMarkdown(Path.of(options.markdown()));
         }
         // Vert.x and the clients keep threads of their own.
-        System.exit(0);
+        System.exit(status);
     }
 
     private static void run(char part, Report report, Path work, BenchOptions options) {

@@ -11,6 +11,9 @@ import java.nio.file.Path;
 /** Measures CometBFT where it is installed, and compares Rensa's validators with it. */
 public final class ConsensusComparison {
 
+    /** The senders of the load repeat, and a parsed key saves an eighth of a check. */
+    private static final double KNOWN_KEY_SHARE = 7 / 8.0;
+
     private ConsensusComparison() {}
 
     /** Takes the figures of Rensa in the same run. */
@@ -25,7 +28,7 @@ public final class ConsensusComparison {
         }
         String note = "goal 1.5; CometBFT " + CometBft.version() + " checks no signature and keeps no balances here";
         report.add(Figure.of("q", "rate, Rensa ÷ CometBFT", rensa.perSecond() / other.perSecond(), "×", note));
-        double checkMicros = Runtime.getRuntime().availableProcessors() * 1e6 / report.ceilingAround();
+        double checkMicros = KNOWN_KEY_SHARE * Runtime.getRuntime().availableProcessors() * 1e6 / report.ceilingAround();
         report.add(Figure.of(
                 "q",
                 "CPU time, CometBFT with a signature check ÷ Rensa",

@@ -38,7 +38,7 @@ public final class DiskBench {
     private static final List<String> DATABASES = List.of("SQLite", "PostgreSQL");
 
     /** They have rows of the latest blocks only, so they stop growing. */
-    private static final Set<String> BOUNDED = Set.of("undo", "followed_block");
+    private static final Set<String> BOUNDED = Set.of("undo", "followed_block", "told", "seen_block", "passport_page");
 
     /** Smaller shares of a figure are not listed. */
     private static final int LISTED_BYTES = 20;

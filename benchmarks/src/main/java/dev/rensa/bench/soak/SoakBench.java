@@ -24,7 +24,7 @@ public final class SoakBench {
     private static final int MIN_ROUNDS = 4;
     private static final Duration WANTED_PAUSE = Duration.ofMinutes(1);
 
-    /** Rounds that the compilers need, at least. They are printed, but not compared. */
+    /** Rounds that the compilers need. They are printed, but not compared. */
     private static final int WARM_UP_ROUNDS = 2;
 
     private static final int MAX_COMPARED_ROUNDS = 5;
@@ -84,7 +84,7 @@ public final class SoakBench {
             samples.add(sample());
             print(samples.getLast());
         }
-        List<Sample> warm = samples.subList(Math.max(WARM_UP_ROUNDS, samples.size() / 8), samples.size());
+        List<Sample> warm = samples.subList(WARM_UP_ROUNDS, samples.size());
         int most = Math.min(MAX_COMPARED_ROUNDS, warm.size() / 2);
         int odd = most - (most + 1) % 2;
         compare(new Rounds<>(warm.subList(0, odd)), new Rounds<>(warm.subList(warm.size() - odd, warm.size())));
@@ -142,7 +142,7 @@ public final class SoakBench {
                 rounds.median(Sample::perSecond),
                 "transfers/s",
                 rounds.median(Sample::ceiling),
-                "median of " + rounds.text(Sample::perSecond)));
+                "median of %s, at %s s".formatted(rounds.text(Sample::perSecond), rounds.text(Sample::seconds))));
     }
 
     private void addSize(

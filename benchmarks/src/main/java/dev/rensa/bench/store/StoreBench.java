@@ -62,7 +62,7 @@ public final class StoreBench {
                 }
             }
         });
-        measure(folder, "%,d blocks".formatted(blocks), senders.size(), false);
+        measure(folder, "%,d blocks".formatted(blocks), SMALL_ACCOUNTS, false);
     }
 
     /** Measures a chain that gave coins to so many accounts. */

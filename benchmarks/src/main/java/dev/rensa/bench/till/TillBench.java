@@ -57,7 +57,8 @@ public final class TillBench {
             bench.measure("just started", measured.dividedBy(2));
             bench.measure("warm", measured);
             bench.checkIdle(atMost(measured, LONGEST_IDLE));
-            validators.network().nodes().getLast().kill();
+            // The wallet prefers the first node, so it loses its event stream too.
+            validators.network().nodes().getFirst().kill();
             bench.measure("one validator killed", atMost(measured, LONGEST_OUTAGE));
         }
     }
@@ -159,7 +160,7 @@ public final class TillBench {
     }
 
     private long height() {
-        return network.nodes().getFirst().client().status().height();
+        return network.running().getFirst().client().status().height();
     }
 
     private Duration nodesCpu() {
