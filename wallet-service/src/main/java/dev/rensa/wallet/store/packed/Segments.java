@@ -102,7 +102,7 @@ public final class Segments {
     List<PackedPayment> read(int segment, Predicate<String> wanted) throws SQLException {
         return sql.first(
                         "SELECT kind, data FROM packed_segment WHERE id = ?",
-                        row -> decode(PaymentKind.valueOf(row.getString(1)), row.getBytes(2), wanted),
+                        row -> decode(segment, PaymentKind.valueOf(row.getString(1)), row.getBytes(2), wanted),
                         segment)
                 .orElseThrow(() -> new SQLException("segment " + segment + " is missing"));
     }
@@ -113,8 +113,8 @@ public final class Segments {
             int part = kind.tables().indexOf(table);
             if (part >= 0) {
                 sql.forEach(
-                        "SELECT data FROM packed_segment WHERE kind = ? ORDER BY id",
-                        row -> decode(kind, row.getBytes(1), _ -> true)
+                        "SELECT id, data FROM packed_segment WHERE kind = ? ORDER BY id",
+                        row -> decode(row.getLong(1), kind, row.getBytes(2), _ -> true)
                                 .forEach(payment -> payment.parts().get(part).forEach(action)),
                         kind.name());
             }
@@ -137,7 +137,7 @@ public final class Segments {
         for (int start = 0; start < payments.size(); start += PAYMENTS) {
             List<PackedPayment> some = payments.subList(start, Math.min(payments.size(), start + PAYMENTS));
             byte[] data = SegmentFormat.encode(some);
-            if (!decode(kind, data, _ -> true).equals(some)) {
+            if (!decode(segment + 1, kind, data, _ -> true).equals(some)) {
                 throw new SQLException("payment " + some.getFirst().id() + " or a later one would change by packing");
             }
             long id = ++segment;
@@ -220,12 +220,12 @@ public final class Segments {
                 .toList();
     }
 
-    private static List<PackedPayment> decode(PaymentKind kind, byte[] data, Predicate<String> wanted)
+    private static List<PackedPayment> decode(long id, PaymentKind kind, byte[] data, Predicate<String> wanted)
             throws SQLException {
         try {
             return SegmentFormat.decode(kind, data, wanted);
         } catch (IOException e) {
-            throw new SQLException("a segment of packed payments is damaged", e);
+            throw new SQLException("segment " + id + " of packed payments is damaged", e);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.rensa.wallet.key.VaultException;
 import dev.rensa.wallet.key.VaultLockedException;
 import dev.rensa.wallet.transfer.Order;
 import dev.rensa.wallet.transfer.Transfer;
+import dev.rensa.wallet.transfer.TransferId;
 import dev.rensa.wallet.transfer.TransferState;
 import dev.rensa.wallet.transfer.TransferStore;
 import dev.rensa.wallet.transfer.Transition;
@@ -15,6 +16,8 @@ import dev.rensa.wallet.transfer.writer.WriterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -26,7 +29,7 @@ final class OverdueTransfers {
     private static final Logger LOG = Logger.getLogger(OverdueTransfers.class);
 
     /** The writer also renews the leases, so one step must be short. The next check takes the next ones. */
-    private static final int MAX_PER_CHECK = 500;
+    static final int MAX_PER_CHECK = 500;
 
     private final TransferStore store;
     private final long maxFee;
@@ -36,17 +39,20 @@ final class OverdueTransfers {
         this.maxFee = TransferReplacements.maxOwnFee(minimumFee.mon());
     }
 
-    /** Signs and commits the cancellations of an account. A stale view is harmless: a mined payment wins. */
-    void cancel(WriterState state, AccountQueue queue, AccountView view) {
+    /**
+     * Signs and commits the cancellations of an account. A stale view is harmless: a mined payment wins.
+     *
+     * @return the transfers that are left to the next check, and must not be submitted meanwhile
+     */
+    Set<TransferId> cancel(WriterState state, AccountQueue queue, AccountView view) {
         long now = state.journal().now();
         List<Transfer> due = queue.underWay().stream()
                 .filter(transfer -> transfer.isOverdue(now)
                         && !transfer.isBeingCancelled()
                         && Objects.requireNonNull(transfer.nonce()) >= view.nextNonce())
-                .limit(MAX_PER_CHECK)
                 .toList();
         try {
-            for (Transfer transfer : due) {
+            for (Transfer transfer : due.subList(0, Math.min(due.size(), MAX_PER_CHECK))) {
                 if (!wasMined(transfer)) {
                     Amount fee = Amount.ofMon(Math.min(TransferReplacements.leastFee(transfer), maxFee));
                     Order cancellation = transfer.order().cancelling(transfer.sender(), fee);
@@ -58,6 +64,7 @@ final class OverdueTransfers {
             LOG.debugf("transfers whose time is over wait for their key: %s", e.getMessage());
         }
         state.journal().commit();
+        return due.stream().skip(MAX_PER_CHECK).map(Transfer::id).collect(Collectors.toSet());
     }
 
     /** A payment that a restored chain has lost was reported as paid, so it must be paid again at any age. */

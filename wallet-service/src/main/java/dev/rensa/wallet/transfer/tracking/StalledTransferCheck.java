@@ -226,11 +226,12 @@ final class StalledTransferCheck {
             held.forEach(transfer -> endUnpaid(state, transfer, view, follower));
             state.journal().commit();
         }
-        overdue.cancel(state, queue, view);
+        Set<TransferId> deferred = overdue.cancel(state, queue, view);
         for (Transfer transfer : queue.underWay()) {
             Long nonce = transfer.nonce();
             if (nonce != null
                     && nonce >= view.nextNonce()
+                    && !deferred.contains(transfer.id())
                     && (isSigned(transfer) || nonce >= view.pendingNextNonce() || isReplacement(transfer))) {
                 deliver.add(transfer);
             }

@@ -18,7 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +151,25 @@ class OverdueTransfersTest {
         bench.awaitReplacement(transfer);
         bench.runUntil(() -> !bench.current(transfer).state().isOpen());
         assertThat(bench.current(transfer).state()).isEqualTo(TransferState.REPLACED);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldPayNoLineOfALargePayoutThatWaitsForItsCancellation() {
+        int lines = OverdueTransfers.MAX_PER_CHECK + 1;
+        bench.payAll(payer, Collections.nCopies(lines, order()), "payroll").toCompletableFuture().join();
+        bench.lookUntil(() -> chain.mempoolSize() == lines);
+        bench.close();
+        chain.loseMempool();
+        clock.pass(HOUR.multipliedBy(2));
+        start();
+
+        bench.round();
+        Awaitility.await().until(() -> chain.mempoolSize() >= OverdueTransfers.MAX_PER_CHECK);
+        chain.mine();
+
+        bench.runUntil(() -> chain.nextNonce(payer.key()) == lines);
+        assertThat(chain.balance(SHOP)).isZero();
     }
 
     private void start() {
