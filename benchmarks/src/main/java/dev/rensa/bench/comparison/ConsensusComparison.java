@@ -28,7 +28,8 @@ public final class ConsensusComparison {
         }
         String note = "goal 1.5; CometBFT " + CometBft.version() + " checks no signature and keeps no balances here";
         report.add(Figure.of("q", "rate, Rensa ÷ CometBFT", rensa.perSecond() / other.perSecond(), "×", note));
-        double checkMicros = KNOWN_KEY_SHARE * Runtime.getRuntime().availableProcessors() * 1e6 / report.ceilingAround();
+        double checkMicros =
+                KNOWN_KEY_SHARE * Runtime.getRuntime().availableProcessors() * 1e6 / report.ceilingAround();
         report.add(Figure.of(
                 "q",
                 "CPU time, CometBFT with a signature check ÷ Rensa",

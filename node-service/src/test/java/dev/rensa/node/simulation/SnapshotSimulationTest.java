@@ -152,6 +152,7 @@ class SnapshotSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldResumeAfterAKillAtEveryWriteOfTheJoin() {
         int kills = 0;
         for (int commit = 0; ; commit++) {

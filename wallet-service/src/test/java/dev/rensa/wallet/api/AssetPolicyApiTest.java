@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A café whose till has limits for its points. In bodies a single quote stands for a double one. */
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 @TestProfile(GuardedAccessTest.Guarded.class)
 @WithTestResource(FakeNetwork.class)
 @WithTestResource(GuardedSettings.class)
+@Tag("slow")
 class AssetPolicyApiTest {
 
     private static final String ADMIN = GuardedSettings.ADMIN_KEY;

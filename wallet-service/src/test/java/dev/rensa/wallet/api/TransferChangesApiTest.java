@@ -26,11 +26,13 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many payments at once, fees by urgency, raised fees and cancelled transfers. */
 @QuarkusTest
 @QuarkusTestResource(FakeNetwork.class)
+@Tag("slow")
 class TransferChangesApiTest {
 
     private static final String RECIPIENT = new Address("rns", PublicKey.fromHex("11".repeat(32))).toString();

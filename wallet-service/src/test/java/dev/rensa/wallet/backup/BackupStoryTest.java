@@ -65,10 +65,12 @@ import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From one wallet's database into another's. */
+@Tag("slow")
 class BackupStoryTest {
 
     private static final PublicKey RECIPIENT = PublicKey.fromHex("11".repeat(32));

@@ -21,9 +21,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,7 +157,9 @@ class OverdueTransfersTest {
     @Tag("slow")
     void shouldPayNoLineOfALargePayoutThatWaitsForItsCancellation() {
         int lines = OverdueTransfers.MAX_PER_CHECK + 1;
-        bench.payAll(payer, Collections.nCopies(lines, order()), "payroll").toCompletableFuture().join();
+        bench.payAll(payer, Collections.nCopies(lines, order()), "payroll")
+                .toCompletableFuture()
+                .join();
         bench.lookUntil(() -> chain.mempoolSize() == lines);
         bench.close();
         chain.loseMempool();
