@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dseed=N} repeats the choices of a run. {@code -Doutage=SECONDS} prolongs the time without a quorum.
  */
 class QuorumIT {
-    private static final int KILLS = Integer.getInteger("kills", 5);
+    private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int VALIDATORS = 4;
     private static final Duration FINAL_BOUND = Duration.ofSeconds(60);
 

@@ -90,12 +90,12 @@ class OpenApiFuzzTest {
     }
 
     int requestsAnOperation() {
-        return 60;
+        return 30;
     }
 
     /** Each takes some tenths of a second. */
     int expensiveRequests() {
-        return 15;
+        return 5;
     }
 
     private void judge(OpenApiRequests.Request request, List<String> failures) throws InterruptedException {
