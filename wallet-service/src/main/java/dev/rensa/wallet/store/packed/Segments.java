@@ -121,7 +121,7 @@ public final class Segments {
         }
     }
 
-    /** Nobody else packs or unpacks until the transaction ends. SQLite has only one writer. */
+    /** Takes the lock for packing and unpacking until the transaction ends. SQLite has only one writer. */
     public void lock() throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {
             sql.execute("SELECT pg_advisory_xact_lock(" + ADVISORY_LOCK + ")");

@@ -4,7 +4,7 @@
 /// compressed segment with those of 15 other payments. A narrow row of fingerprints remains for lookups. Readers
 /// ask the ordinary tables and the packed ones within one snapshot, and map both with the same code.
 ///
-/// **A packed payment never changes.** Whoever must change one unpacks its segment first, in the same transaction. That
+/// **A packed payment never changes.** An update first unpacks its segment, in the same transaction. That
 /// restores the rows exactly, so reorganisations, resets and backups need no rules of their own. A segment names its
 /// columns. A column that is added later is missing there, so it must permit NULL and have no default.
 ///
