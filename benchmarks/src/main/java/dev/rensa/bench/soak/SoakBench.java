@@ -7,27 +7,26 @@ import dev.rensa.bench.report.Rounds;
 import dev.rensa.network.cluster.LocalNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
-/** (o) Hours of small blocks on four validators, interrupted by rounds of full load. It compares the end with the start. */
+/** (o) Hours of small blocks on four validators. It compares rounds of full load before and after them. */
 public final class SoakBench {
 
     private static final int VALIDATORS = 4;
 
-    /** A run has at most this many rounds, and a short one fewer, so that most of its time is steady traffic. */
-    private static final int MAX_ROUNDS = 30;
-
-    private static final int MIN_ROUNDS = 4;
-    private static final Duration WANTED_PAUSE = Duration.ofMinutes(1);
-
     /** Rounds that the compilers need. They are printed, but not compared. */
-    private static final int WARM_UP_ROUNDS = 2;
+    private static final int WARM_UP_ROUNDS = 3;
 
-    private static final int MAX_COMPARED_ROUNDS = 5;
+    private static final int COMPARED_ROUNDS = 5;
+
+    /** Steady traffic before each round, so that the compilers have seen both kinds when the comparison begins. */
+    private static final Duration BEFORE_A_ROUND = Duration.ofSeconds(3);
+
+    /** How often memory is measured between the first rounds and the last. */
+    private static final int STRETCHES = 20;
 
     /**
      * The size of a run.
@@ -77,44 +76,49 @@ public final class SoakBench {
     }
 
     private void run() {
-        List<Sample> samples = new ArrayList<>();
-        long pauses = Math.clamp(plan.duration().dividedBy(WANTED_PAUSE), MIN_ROUNDS, MAX_ROUNDS);
-        while (samples.size() < MIN_ROUNDS || elapsed().compareTo(plan.duration()) < 0) {
-            traffic.sendSteadily(plan.rate(), plan.duration().dividedBy(pauses));
-            samples.add(sample());
-            print(samples.getLast());
+        rounds(WARM_UP_ROUNDS);
+        Rounds<Sample> first = rounds(COMPARED_ROUNDS);
+        for (int left = STRETCHES; left > 0 && elapsed().compareTo(plan.duration()) < 0; left--) {
+            traffic.sendSteadily(plan.rate(), plan.duration().minus(elapsed()).dividedBy(left));
+            print("steady", NodeSizes.of(network));
         }
-        List<Sample> warm = samples.subList(WARM_UP_ROUNDS, samples.size());
-        int most = Math.min(MAX_COMPARED_ROUNDS, warm.size() / 2);
-        int odd = most - (most + 1) % 2;
-        compare(new Rounds<>(warm.subList(0, odd)), new Rounds<>(warm.subList(warm.size() - odd, warm.size())));
+        compare(first, rounds(COMPARED_ROUNDS));
+    }
+
+    private Rounds<Sample> rounds(int count) {
+        return new Rounds<>(Stream.generate(this::round).limit(count).toList());
     }
 
     private Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - beginNanos);
     }
 
-    private Sample sample() {
+    private Sample round() {
+        traffic.sendSteadily(plan.rate(), BEFORE_A_ROUND);
         // The machine may have changed since the last round, so the ceiling is measured on both sides of this one.
         report.ceilingAround();
         double perSecond = traffic.sendAtFullLoad(plan.roundTransfers());
         double ceiling = report.ceilingAround() / VALIDATORS;
-        long height = network.nodes().getFirst().client().status().height();
-        return new Sample(elapsed().toSeconds(), height, traffic.sent(), perSecond, ceiling, NodeSizes.of(network));
+        Sample sample =
+                new Sample(elapsed().toSeconds(), height(), traffic.sent(), perSecond, ceiling, NodeSizes.of(network));
+        print("round %,.0f/s, %.1f %% of the ceiling".formatted(perSecond, sample.percentOfCeiling()), sample.sizes());
+        return sample;
     }
 
-    private void print(Sample sample) {
-        report.progress(
-                "%,5d s: %,d blocks, %,d transfers; round %,.0f/s, %.1f %% of the ceiling; MiB per node: heap %.1f, resident %.0f, disk %.0f"
-                        .formatted(
-                                sample.seconds(),
-                                sample.height(),
-                                sample.transfers(),
-                                sample.perSecond(),
-                                sample.percentOfCeiling(),
-                                sample.sizes().heapMebibytes(),
-                                sample.sizes().residentMebibytes(),
-                                sample.sizes().diskMebibytes()));
+    private long height() {
+        return network.nodes().getFirst().client().status().height();
+    }
+
+    private void print(String what, NodeSizes sizes) {
+        report.progress("%,5d s: %,d blocks, %,d transfers; %s; MiB per node: heap %.1f, resident %.0f, disk %.0f"
+                .formatted(
+                        elapsed().toSeconds(),
+                        height(),
+                        traffic.sent(),
+                        what,
+                        sizes.heapMebibytes(),
+                        sizes.residentMebibytes(),
+                        sizes.diskMebibytes()));
     }
 
     private void compare(Rounds<Sample> first, Rounds<Sample> last) {
