@@ -39,6 +39,8 @@ final class KnownThings {
         NodeClient node = network.nodes().getFirst().client();
         RensaWallet shop = wallet.wallets().create(NewWallet.labelled("Shop"));
         node.mine(BLOCKS, payer.address());
+        // The wallet may ask the other node for the payer's balance.
+        network.awaitAgreement();
         String transfer = payer.pay(Coins.ofMon(1_000), shop.address())
                 .fee(Coins.ZERO)
                 .idempotencyKey("contract")

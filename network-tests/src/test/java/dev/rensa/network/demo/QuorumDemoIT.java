@@ -10,6 +10,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -89,7 +91,12 @@ class QuorumDemoIT {
                 .sections("On this machine", "From Java")
                 // ./rensa finds the wallet through its folder. The Java program needs to be told its port.
                 .replacing("\"$JAVA_HOME/bin/java\"", "RENSA_WALLET_URL=" + WALLET + " \"$JAVA_HOME/bin/java\"")
-                .play(work, home, "");
+                .play(work, home, leaveTheEndOfAMonth());
+    }
+
+    /** The tutorial's statements expect all its payments in one month. */
+    private static String leaveTheEndOfAMonth() {
+        return LocalDate.now(ZoneOffset.UTC).plusDays(1).getDayOfMonth() == 1 ? "./rensa clock +1day" : "";
     }
 
     @Test

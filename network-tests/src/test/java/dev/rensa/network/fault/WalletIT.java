@@ -105,6 +105,7 @@ class WalletIT {
         node.start();
         payments.awaitAllAccepted();
         node.awaitReady();
+        wallet.awaitReady();
     }
 
     private static void killDatabaseAndWallet(PostgresServer postgres, LocalWallet wallet, Payments payments)
@@ -115,6 +116,8 @@ class WalletIT {
         wallet.kill();
         wallet.start();
         payments.awaitAllAccepted();
+        // All may have been accepted before the kill.
+        wallet.awaitReady();
     }
 
     /** Everything that was accepted, and nothing else, has become final. */

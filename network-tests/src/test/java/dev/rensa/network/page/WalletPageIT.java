@@ -60,6 +60,7 @@ class WalletPageIT {
                 assertThat(received).containsText("final");
                 browser.requireQuiet();
             }
+            network.awaitAgreement();
             Assertions.assertThat(network.nodes()
                             .getFirst()
                             .client()
