@@ -25,59 +25,84 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Four validators and a follower as real processes under load. All are killed as often as {@code -Dkills=N} says;
  * {@code -Dseed=N} repeats the choices of a run. {@code -Doutage=SECONDS} prolongs the time without a quorum.
+ *
+ * <p>The tests share one network. Each leaves all validators running, and the last one adds a fifth.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final int VALIDATORS = 4;
+    private static final int TESTS = 4;
+
+    /** The load of each test has accounts of its own, because it counts their nonces from 0. */
+    private static final int SENDERS = 8;
+
     private static final Duration FINAL_BOUND = Duration.ofSeconds(60);
 
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage", 0));
     private static final List<String> BACK_SOON = List.of("-XX:TieredStopAtLevel=1");
 
-    @TempDir
-    Path directory;
-
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final List<FundedAccount> accounts =
-            IntStream.range(0, 8).mapToObj(FundedAccount::new).toList();
+            IntStream.range(0, TESTS * SENDERS).mapToObj(FundedAccount::new).toList();
     private final Genesis genesis =
             TestGenesis.ofValidators("quorum", VALIDATORS, 200, Block.MAX_TRANSACTION_BYTES / 8, accounts);
+    private int usedAccounts;
+    private Path directory;
     private LocalNetwork network;
     private TransferLoad load;
 
-    @BeforeEach
-    void startValidators() {
+    @BeforeAll
+    void startValidators(@TempDir Path folder) {
         System.out.println("QuorumIT -Dseed=" + seed + " -Dkills=" + KILLS);
+        directory = folder;
         network = LocalNetwork.ofValidators(
                 directory, VALIDATORS, VALIDATORS + 1, genesis, Map.of("rensa.discovery.interval", "1s"));
-        load = new TransferLoad(network, genesis, accounts);
         network.start(VALIDATORS);
         // A validator that misses the first block does not vote in the next two slots.
-        Await.until(
-                "all validators vote",
-                FINAL_BOUND,
-                this::describe,
-                () -> network.running().stream().allMatch(node -> node.metric("rensa_quorum_voting") == 1));
+        awaitAllVoting();
+    }
+
+    @BeforeEach
+    void startTheLoad() {
+        random.setSeed(seed);
+        load = new TransferLoad(network, genesis, accounts.subList(usedAccounts, usedAccounts + SENDERS));
+        usedAccounts += SENDERS;
+        long height = highest();
         load.start();
-        awaitFinal(1);
+        awaitFinal(height + 1);
+        // The former test may have restarted a validator just now.
+        awaitAllVoting();
     }
 
     @AfterEach
-    void stop() {
+    void stopTheLoad() {
         load.close();
+    }
+
+    @AfterAll
+    void stopTheNodes() {
         network.close();
     }
 
     @Test
+    @Order(3)
     void shouldLoseNothingFinalWhenAllAreKilledUnderLoad() {
         for (int kill = 1; kill <= KILLS; kill++) {
             load.awaitFurther(1 + random.nextInt(300));
@@ -94,6 +119,7 @@ class QuorumIT {
     }
 
     @Test
+    @Order(2)
     void shouldStandStillWithoutAQuorumAndGoOnOnceItIsBack() {
         List<LocalNode> down = network.running().subList(0, 2);
         LocalNode survivor = network.running().getLast();
@@ -130,6 +156,7 @@ class QuorumIT {
     }
 
     @Test
+    @Order(1)
     void shouldTakeAValidatorBackWhoseVolumeIsLost() {
         LocalNode victim = network.running().get(random.nextInt(VALIDATORS));
         int number = network.nodes().indexOf(victim);
@@ -150,6 +177,7 @@ class QuorumIT {
     }
 
     @Test
+    @Order(4)
     void shouldMakeAFollowerAValidator() {
         LocalNode follower = network.nodes().getLast();
         follower.start(BACK_SOON);
@@ -200,6 +228,14 @@ class QuorumIT {
                 .mapToLong(node -> node.client().status().height())
                 .max()
                 .orElseThrow();
+    }
+
+    private void awaitAllVoting() {
+        Await.until(
+                "all validators vote",
+                FINAL_BOUND,
+                this::describe,
+                () -> network.running().stream().allMatch(node -> node.metric("rensa_quorum_voting") == 1));
     }
 
     private void awaitFinal(long height) {

@@ -31,8 +31,9 @@ class TwoNetworksIT {
 
     @Test
     void shouldNeverConnect() {
-        up("first", 1, FIRST_OFFSET);
+        // In this order, the first network meets the other one in its first search.
         up("second", 1, SECOND_OFFSET);
+        up("first", 1, FIRST_OFFSET);
         NodeClient first = node(1, FIRST_OFFSET);
         NodeClient second = node(1, SECOND_OFFSET);
 
@@ -72,6 +73,8 @@ class TwoNetworksIT {
     private RensaScript network(String home) {
         return RensaScript.at(Path.of(System.getProperty("rensa.root"), "rensa"))
                 .with("JAVA_HOME", System.getProperty("java.home"))
+                // These processes end before the optimising compiler pays off.
+                .with("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
                 .with("RENSA_HOME", homes.resolve(home));
     }
 

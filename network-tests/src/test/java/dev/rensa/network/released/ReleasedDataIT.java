@@ -42,8 +42,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @ValueSource(strings = "4eac4c9")
     void shouldGoOnWithTheDataDirectories(ReleasedData released) throws IOException {
-        released.extract(home);
-        Files.move(home.resolve("node-1"), home.resolve("node-0"));
+        extractSingleNode(released);
         JsonNode expected = released.expected();
         try (LocalNetwork network = new LocalNetwork(home, 1, DevelopmentGenesis.get(), NODE);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
@@ -64,8 +63,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @ValueSource(strings = "4eac4c9")
     void shouldRestoreTheWalletBackup(ReleasedData released) throws IOException {
-        released.extract(home);
-        Files.move(home.resolve("node-1"), home.resolve("node-0"));
+        extractSingleNode(released);
         JsonNode expected = released.expected();
         try (LocalNetwork network = new LocalNetwork(home, 1, DevelopmentGenesis.get(), NODE);
                 LocalWallet wallet = new LocalWallet(network, "restored", Map.of())) {
@@ -98,7 +96,7 @@ class ReleasedDataIT {
 
     @ParameterizedTest
     @ValueSource(strings = "a892541d")
-    void shouldGoOnWithAQuorumNetworkAndSwitchItsRules(ReleasedData released) throws IOException {
+    void shouldKeepTheApisOfAQuorumNetworkAndSwitchItsRules(ReleasedData released) throws IOException {
         JsonNode expected = released.expected();
         try (LocalNetwork network = released.validators(home);
                 LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
@@ -113,6 +111,10 @@ class ReleasedDataIT {
             wallet.awaitReady();
             explorer.awaitReady();
             assertWallet(wallet, expected);
+
+            assertApi(released, "node", first.url());
+            assertApi(released, "wallet", wallet.url());
+            assertApi(released, "explorer", explorer.url());
 
             try (UpgradeStory story = new UpgradeStory(released, network, wallet)) {
                 story.switchTheRules();
@@ -131,28 +133,19 @@ class ReleasedDataIT {
         assertSucceeds("verify", receipt.toString(), "--genesis", genesis.toString());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = "a892541d")
-    void shouldBreakNothingInTheApis(ReleasedData released) throws IOException {
-        try (LocalNetwork network = new LocalNetwork(home, 1, DevelopmentGenesis.get(), NODE);
-                LocalWallet wallet = new LocalWallet(network, "wallet", Map.of());
-                LocalExplorer explorer = new LocalExplorer(network, "explorer", Map.of())) {
-            explorer.start();
-            start(network, wallet);
-            explorer.awaitReady();
+    /** The node's address book names absent peers, for which it would wait 20 s. The quorum network keeps its books. */
+    private void extractSingleNode(ReleasedData released) throws IOException {
+        released.extract(home);
+        Files.move(home.resolve("node-1"), home.resolve("node-0"));
+        Files.delete(home.resolve("node-0/peers"));
+    }
 
-            Map<String, URI> services = Map.of(
-                    "node", network.nodes().getFirst().url(), "wallet", wallet.url(), "explorer", explorer.url());
-            for (Map.Entry<String, URI> service : services.entrySet()) {
-                try (InputStream document = service.getValue()
-                        .resolve("/q/openapi?format=json")
-                        .toURL()
-                        .openStream()) {
-                    assertThat(ApiBreaks.between(released.api(service.getKey()), new ObjectMapper().readTree(document)))
-                            .as("breaking changes in the API of the " + service.getKey())
-                            .isEmpty();
-                }
-            }
+    private static void assertApi(ReleasedData released, String service, URI url) throws IOException {
+        try (InputStream document =
+                url.resolve("/q/openapi?format=json").toURL().openStream()) {
+            assertThat(ApiBreaks.between(released.api(service), new ObjectMapper().readTree(document)))
+                    .as("breaking changes in the API of the " + service)
+                    .isEmpty();
         }
     }
 
