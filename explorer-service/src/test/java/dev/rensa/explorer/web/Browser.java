@@ -138,6 +138,8 @@ final class Browser implements AutoCloseable {
      * behind it can. Leaves the page in those.
      */
     static void mustBeOpenToAll(Page page) {
+        // After a click on a link, the text of the new page is there before its styles and scripts.
+        page.waitForLoadState();
         page.emulateMedia(in(ColorScheme.LIGHT));
         mustPass(page, axe(page));
         // axe runs this rule only on request.

@@ -116,7 +116,8 @@ class BrowserTest extends BrowserStories {
                         .filter(new Locator.FilterOptions().setHasText("another branch")))
                 .hasCount(1);
         assertThat(tree.locator("#verdict")).containsText("ノードが 2 本のチェーンに分かれています");
-        assertThat(tree.locator("#forest .tag.branch-1")).hasText("node-3");
+        // While both branches are equally long, two nodes may have this tag. Only a list waits that out.
+        assertThat(tree.locator("#forest .tag.branch-1")).hasText(new String[] {"node-3"});
         Browser.picture(network, "network-split-en-light", false);
         Browser.picture(tree, "tree-split-ja-dark", false);
         ask(2, "/test/follow");

@@ -212,6 +212,9 @@ class QuorumPagesTest {
             Eventually.until("the page says it", () -> words("/blocks", "en").contains("20000d ago"));
         } finally {
             nodes.forEach(node -> given().body("{}").put(node + "/lab/clock"));
+            // An open page of a later test would reload when the notice goes.
+            Eventually.until(
+                    "the clock is back", () -> !get("/blocks").asString().contains("moved-clock"));
         }
     }
 

@@ -101,7 +101,13 @@ class SubmissionQueueTest {
         SubmissionQueue queue = queue(
                 (offered, whenDone) -> whenDone.accept(Collections.nCopies(offered.size(), new Admission.Pending())));
         CountDownLatch goOn = new CountDownLatch(1);
-        writer.execute(() -> awaitQuietly(goOn));
+        CountDownLatch holds = new CountDownLatch(1);
+        writer.execute(() -> {
+            holds.countDown();
+            awaitQuietly(goOn);
+        });
+        // A writer that took this task later would free a place in the full queue.
+        awaitQuietly(holds);
         while (writer.offer(() -> {})) {
             // Fills the queue behind the task that holds the writer up.
         }
