@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.fixture.FakeChain;
 import dev.rensa.wallet.fixture.OpenApiRequests.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,15 +37,14 @@ final class GoodRequests {
     }
 
     private final Client client;
-    private final Runnable mine;
+    private final FakeChain chain;
     private final Map<String, Request> served = new LinkedHashMap<>();
     private final List<String> refused = new ArrayList<>();
     private final List<String> ids = new ArrayList<>(List.of("faucet", ADDRESS, "0", "1", "bank"));
 
-    /** Makes them; {@code mine} brings a block. */
-    GoodRequests(Client client, Runnable mine) {
+    GoodRequests(Client client, FakeChain chain) {
         this.client = client;
-        this.mine = mine;
+        this.chain = chain;
     }
 
     /** Of each operation one that was answered with a status from 200 to 299. */
@@ -122,7 +122,7 @@ final class GoodRequests {
         good("POST /wallets/{id}/transfers", Map.of("id", "faucet"), PAYMENT.replace(ADDRESS, address));
         Request list = request("GET /wallets/{id}/received", Map.of("id", wallet), null);
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
-            mine.run();
+            chain.mine();
             return client.send(list, null).body().contains(address);
         });
         good("GET /wallets/{id}/received", Map.of("id", wallet), null);
@@ -131,6 +131,11 @@ final class GoodRequests {
                 .asText("none");
         good("GET /received", Map.of(), null);
         good("GET /transfers", Map.of(), null);
+        // The books refuse questions about the present while a node has blocks that they lack.
+        Request latest = request("GET /wallets/{id}/balance?height=" + chain.height(), Map.of("id", wallet), null);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> client.send(latest, null).isGood());
         good("GET /wallets/{id}/balance", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement", Map.of("id", wallet), null);
         good("GET /wallets/{id}/statement.csv", Map.of("id", wallet), null);
@@ -153,7 +158,7 @@ final class GoodRequests {
                 Map.of("transferId", good("POST /wallets/{id}/operations", Map.of("id", "faucet"), define));
         Request look = request("GET /transfers/{transferId}", transfer, null);
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
-            mine.run();
+            chain.mine();
             return client.send(look, null).body().contains("\"state\":\"final\"");
         });
         ids.add("FUZZ");

@@ -65,7 +65,7 @@ class OpenApiFuzzTest {
     void shouldAnswerWhateverItIsAskedWithoutFailingOrHanging() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("requests are made with -Dseed=" + seed);
-        GoodRequests good = new GoodRequests(this::answer, chain::mine);
+        GoodRequests good = new GoodRequests(this::answer, chain);
         good.callAll();
         OpenApiRequests requests = new OpenApiRequests(description(), new Random(seed), good.ids(), good.served());
         List<String> operations = new ArrayList<>(requests.operations());

@@ -141,7 +141,6 @@ class AssetStoryTest {
         issuer.setFrozen(holder.key(), true);
         wallet.lookUntil(
                 () -> wallet.current(transfer).isBeingCancelled() && wallet.isIn(transfer, TransferState.SUBMITTED));
-        node.setRefusing(true);
         synchronized (chain) {
             chain.loseMempool();
             issuer.setFrozen(holder.key(), false);

@@ -105,7 +105,10 @@ class AssetPageTest extends PageTestBase {
         button(page, "Show matches").click();
         assertThat(rows).hasCount(1);
         assertThat(rows).containsText("+1,200.5 " + value);
+        WalletSteps.awaitBooks(guest, chain);
         link(page, "Statement and export").click();
+        // The search has fields with the same labels, and it stays until the next view is loaded.
+        assertThat(heading(page)).hasText("Statement");
         page.getByLabel("Asset", new Page.GetByLabelOptions().setExact(true)).selectOption(points);
         page.getByLabel("First day").fill("");
         button(page, "Show").click();

@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dev.rensa.protocol.address.Address;
 import dev.rensa.protocol.crypto.PublicKey;
+import dev.rensa.wallet.fixture.AssetSteps;
 import dev.rensa.wallet.fixture.Chromium;
 import dev.rensa.wallet.fixture.FakeNetwork;
 import dev.rensa.wallet.fixture.PayoutTexts;
@@ -16,6 +17,7 @@ import dev.rensa.wallet.fixture.TestWorkbook;
 import dev.rensa.wallet.fixture.WalletSteps;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -67,7 +69,8 @@ class PayoutPageTest extends PageTestBase {
         assertThat(lines).hasCount(2);
         assertThat(lines.first()).containsText("Aiko");
         assertThat(page.locator("[data-part=states]").first()).containsText("pending 2");
-        WalletSteps.mineWhatWaits(chain);
+        // The two lines may reach the nodes one after the other.
+        AssetSteps.mineUntil(chain, URI.create(page.url()).getFragment(), "payout.states.final", 2);
         assertThat(page.locator("[data-part=states]").first()).containsText("final 2");
         Chromium.requireAccessible(page);
         Chromium.shoot(page, "payout-report-en-light");

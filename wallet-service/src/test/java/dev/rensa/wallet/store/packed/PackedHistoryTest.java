@@ -115,8 +115,11 @@ class PackedHistoryTest {
 
         assertThat(pay(0, 5)).isEqualTo(paid);
 
-        chain.goBackTo(before);
-        chain.mine(20);
+        // The broadcaster may still deliver copies, which these blocks must not contain.
+        synchronized (chain) {
+            chain.goBackTo(before);
+            chain.mine(20);
+        }
         wallet.lookUntil(() -> wallet.received(shop.wallet(), null, null, 9).stream()
                 .allMatch(payment -> payment.state() == ReceivedState.ORPHANED));
         wallet.runUntil(() -> count("packed_transfer") + count("packed_received") == 10);

@@ -108,8 +108,11 @@ class OverdueTransfersTest {
         bench.runUntil(() -> bench.isIn(transfer, TransferState.FINAL));
         clock.pass(HOUR.multipliedBy(2));
 
-        chain.goBackTo(2);
-        chain.mine(5);
+        // The broadcaster may still deliver a copy, which these blocks must not contain.
+        synchronized (chain) {
+            chain.goBackTo(2);
+            chain.mine(5);
+        }
 
         bench.lookUntil(() -> chain.mempoolSize() > 0);
         bench.runUntil(() -> !bench.current(transfer).state().isOpen());
