@@ -166,7 +166,9 @@ public final class Books {
         }
 
         private BookEnd end(long place, long timeMillis, BookBlock anchor) {
-            boolean isFinal = tip.height() - anchor.height() + 1 >= network.confirmations(settings.confirmations());
+            // The books lag behind the tracker on the same chain, and the tracker has told the user what is final.
+            long confirmations = reader.followedHeight(network.hash()) - anchor.height() + 1;
+            boolean isFinal = confirmations >= network.confirmations(settings.confirmations());
             return new BookEnd(place, timeMillis, new FollowedBlock(anchor.height(), anchor.hash()), isFinal);
         }
 

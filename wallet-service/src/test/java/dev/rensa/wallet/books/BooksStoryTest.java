@@ -172,6 +172,19 @@ class BooksStoryTest {
     }
 
     @Test
+    void shouldSettleABalanceAsSoonAsTheTrackerHasItsConfirmations() {
+        Account faucet = bench.faucet();
+        long height = chain.mine().height();
+        catchUp();
+        chain.mine(WalletBench.CONFIRMATIONS - 1);
+        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled()).isFalse();
+
+        bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
+
+        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled()).isTrue();
+    }
+
+    @Test
     void shouldRefuseWhatDependsOnBlocksThatNoNodeHas() {
         // With assets, a watched account never counts as unused.
         chain.setRules(1);
