@@ -45,6 +45,7 @@ public final class RocksStorage implements ChainStorage {
     private final ReadOptions newest;
     private final WriteOptions logged;
     private final SyncMark synced;
+    private final ParallelReads parallelReads = new ParallelReads();
 
     /** Readers share this lock; closing takes it exclusively, since using a closed native object ends the process. */
     private final ReadWriteLock lifetime = new ReentrantReadWriteLock();
@@ -135,7 +136,7 @@ public final class RocksStorage implements ChainStorage {
 
     @Override
     public List<byte @Nullable []> getAll(Column column, List<byte[]> keys) {
-        return use(() -> getAll(newest, column, keys));
+        return parallelReads.getAll(keys, some -> use(() -> getAll(newest, column, some)));
     }
 
     private List<byte @Nullable []> getAll(ReadOptions options, Column column, List<byte[]> keys)

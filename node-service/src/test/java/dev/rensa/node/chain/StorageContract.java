@@ -9,6 +9,7 @@ import dev.rensa.node.chain.storage.StorageSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +51,21 @@ public abstract class StorageContract {
 
         assertThat(storage.get(Column.TIPS, FIRST)).isEmpty();
         assertThat(storage.getAll(Column.TIPS, List.of(SECOND, FIRST))).containsExactly(null, new byte[0]);
+    }
+
+    @Test
+    void shouldReadManyKeysInTheirOrder() {
+        List<byte[]> keys = IntStream.range(0, 1_000)
+                .mapToObj(number -> new byte[] {(byte) (number * 37), (byte) (number >> Byte.SIZE)})
+                .toList();
+        StorageBatch batch = new StorageBatch();
+        keys.subList(0, 900).forEach(key -> batch.put(Column.ACCOUNTS, key, key));
+        storage.commit(batch);
+
+        List<byte[]> values = storage.getAll(Column.ACCOUNTS, keys);
+
+        assertThat(values.subList(0, 900)).containsExactlyElementsOf(keys.subList(0, 900));
+        assertThat(values.subList(900, 1_000)).containsOnlyNulls();
     }
 
     @Test

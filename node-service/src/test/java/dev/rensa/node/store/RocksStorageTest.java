@@ -11,6 +11,7 @@ import dev.rensa.node.chain.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -135,5 +136,7 @@ class RocksStorageTest extends StorageContract {
         assertThatThrownBy(() -> storage.get(Column.META, KEY))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("closed");
+        assertThatThrownBy(() -> storage.getAll(Column.META, Collections.nCopies(1_000, KEY)))
+                .isInstanceOf(StorageException.class);
     }
 }
