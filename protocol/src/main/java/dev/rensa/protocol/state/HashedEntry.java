@@ -43,12 +43,17 @@ public sealed interface HashedEntry extends StateEntry
     /** Writes what follows the name. */
     void writeContent(ByteWriter writer);
 
-    @Override
-    default int size() {
+    /** What follows the key: the name, then the content. */
+    default byte[] valueBytes() {
         ByteWriter value = new ByteWriter(96);
         stateKey().writeName(value);
         writeContent(value);
-        return HashedKey.BYTES + value.length();
+        return value.toBytes();
+    }
+
+    @Override
+    default int size() {
+        return HashedKey.BYTES + valueBytes().length;
     }
 
     @Override

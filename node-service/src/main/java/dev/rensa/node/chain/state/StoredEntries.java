@@ -7,6 +7,7 @@ import dev.rensa.node.chain.storage.StorageReader;
 import dev.rensa.protocol.crypto.Hash;
 import dev.rensa.protocol.merkle.MerkleTree;
 import dev.rensa.protocol.state.BucketRoots;
+import dev.rensa.protocol.state.HashedEntry;
 import dev.rensa.protocol.state.StateBucket;
 import dev.rensa.protocol.state.StateEntry;
 import dev.rensa.protocol.state.StateKey;
@@ -50,6 +51,10 @@ public final class StoredEntries {
 
     /** The part of an entry that is stored under its key. */
     static byte[] value(StateEntry entry, byte[] key) {
+        if (entry instanceof HashedEntry hashed) {
+            // Its canonical bytes would hash the key again.
+            return hashed.valueBytes();
+        }
         return Arrays.copyOfRange(entry.toBytes(), key.length, entry.size());
     }
 

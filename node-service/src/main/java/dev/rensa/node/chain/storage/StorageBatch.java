@@ -16,11 +16,28 @@ public final class StorageBatch {
         private final byte @Nullable [] value;
         private final byte @Nullable [] until;
 
+        /** The first bytes of the key. They nearly always decide its order, so sorting need not fetch the array. */
+        private final long keyStart;
+
         private Change(Column column, byte[] key, byte @Nullable [] value, byte @Nullable [] until) {
             this.column = column;
             this.key = key;
             this.value = value;
             this.until = until;
+            long start = 0;
+            for (int i = 0; i < Long.BYTES; i++) {
+                start = (start << Byte.SIZE) | (i < key.length ? Byte.toUnsignedInt(key[i]) : 0);
+            }
+            this.keyStart = start;
+        }
+
+        private int compareKeys(Change other) {
+            if (column != other.column) {
+                return column.compareTo(other.column);
+            }
+            return keyStart == other.keyStart
+                    ? Arrays.compareUnsigned(key, other.key)
+                    : Long.compareUnsigned(keyStart, other.keyStart);
         }
 
         public Column column() {
@@ -75,8 +92,7 @@ public final class StorageBatch {
      * @param other its changes are reordered
      */
     public void addSorted(StorageBatch other) {
-        other.changes.sort(
-                (a, b) -> a.column == b.column ? Arrays.compareUnsigned(a.key, b.key) : a.column.compareTo(b.column));
+        other.changes.sort(Change::compareKeys);
         changes.addAll(other.changes);
     }
 
