@@ -117,18 +117,21 @@ public final class PropagationBench implements AutoCloseable {
     private void measureSteadyLoad(Report report) {
         int compactBefore = sum(ChainWatch::compactBlocks);
         int rebuiltBefore = sum(ChainWatch::rebuiltAlone);
-        long goal = nodes.getFirst().watch().height() + STEADY_BLOCKS;
+        long start = nodes.getFirst().watch().height();
         for (int block = 0; block < STEADY_BLOCKS; block++) {
             for (int turn = 0; turn < STEADY_TURNS_PER_BLOCK; turn++) {
                 nodes.get(turn % nodes.size()).submit(maker.unsigned(made, STEADY_TOGETHER));
                 made += STEADY_TOGETHER;
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
-            nodes.get(block % nodes.size()).mine().toCompletableFuture().join();
+            SocketNode miner = nodes.get(block % nodes.size());
+            long parent = start + block;
+            await("the next miner has the last block", () -> miner.watch().height() == parent);
+            miner.mine().toCompletableFuture().join();
         }
         await(
                 "every node has the last block",
-                () -> nodes.stream().allMatch(node -> node.watch().height() == goal));
+                () -> nodes.stream().allMatch(node -> node.watch().height() == start + STEADY_BLOCKS));
         int compact = sum(ChainWatch::compactBlocks) - compactBefore;
         report.add(Figure.of(
                 "c",

@@ -85,6 +85,7 @@ class BooksApiTest {
             chain.mine();
             return "final".equals(when().get("/wallets/" + id + "/transfers").path("transfers[0].state"));
         });
+        WalletSteps.awaitBooks(id, chain);
         Instant start = Instant.ofEpochMilli(
                 chain.block(funded + 1).orElseThrow().header().timestampMillis());
         String wallet = "/wallets/" + id;

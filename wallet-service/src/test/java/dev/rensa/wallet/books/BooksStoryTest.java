@@ -177,11 +177,13 @@ class BooksStoryTest {
         long height = chain.mine().height();
         catchUp();
         chain.mine(WalletBench.CONFIRMATIONS - 1);
-        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled()).isFalse();
+        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled())
+                .isFalse();
 
         bench.lookUntil(() -> bench.engine().tracker().height() == chain.height());
 
-        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled()).isTrue();
+        assertThat(books.balanceAfter(subject(faucet), height).end().isSettled())
+                .isTrue();
     }
 
     @Test
