@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rensa.fixture.TableColumns;
 import dev.rensa.wallet.store.JdbcWebhookStore;
 import dev.rensa.wallet.store.WalletDatabase;
+import dev.rensa.wallet.store.packed.PaymentKind;
 import dev.rensa.wallet.transfer.NoticeType;
 import dev.rensa.wallet.webhook.WebhookStore;
 import java.nio.file.Path;
@@ -61,8 +62,11 @@ class SchemaTest {
                         Map.entry("V46__requested_transfers.sql", 865126442),
                         Map.entry("V47__reconciliation.sql", -922059857),
                         Map.entry("V50__assets.sql", 2089960105),
+                        Map.entry("V55__references_and_books.sql", 2011454088),
+                        Map.entry("V57__filters.sql", 1246234956),
                         Map.entry("V60__key_wallets.sql", 2127537797),
-                        Map.entry("V61__asset_policies.sql", -1186531309));
+                        Map.entry("V61__asset_policies.sql", -1186531309),
+                        Map.entry("V69__expiry.sql", 1018316704));
     }
 
     @ParameterizedTest
@@ -74,6 +78,19 @@ class SchemaTest {
         flyway().load().migrate();
 
         new TableColumns(source()).assertUsableBy(released);
+    }
+
+    /** A payment that was packed earlier lacks such a column. It must read the same before and after it is unpacked. */
+    @Test
+    void shouldAddOnlyColumnsThatStartAsNullToTablesThatArePacked() throws SQLException {
+        flyway().target("70").load().migrate();
+        TableColumns firstPacked = new TableColumns(source());
+
+        flyway().load().migrate();
+
+        for (PaymentKind kind : PaymentKind.values()) {
+            new TableColumns(source()).assertNewColumnsStartAsNull(firstPacked, kind.tables());
+        }
     }
 
     @Test

@@ -36,7 +36,7 @@ public enum PaymentKind {
     }
 
     /** The tables of payments, events and operations, as in {@link PackedPayment#parts}. */
-    List<String> tables() {
+    public List<String> tables() {
         return List.of(table, events, operations);
     }
 }
