@@ -30,7 +30,7 @@ final class CometBft implements FinalChain {
      * Rensa's spacing counts from the last proposal, CometBFT's pause from the last commit. Its pause is shorter by
      * the time of a round of votes, so that it makes blocks as often.
      */
-    private static final long ROUND_MILLIS = 35;
+    private static final long ROUND_MILLIS = 20;
 
     private final List<RpcProcess> validators = new ArrayList<>();
 
