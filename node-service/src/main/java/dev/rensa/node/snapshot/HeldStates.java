@@ -25,6 +25,9 @@ final class HeldStates {
     /** Two hours. A peer that never stops asking must not keep a state for ever. */
     static final int MAX_PERIODS = 240;
 
+    /** Peers are remembered while they are away, or one could take another place with each connection. */
+    private static final int MAX_PEERS = 1_024;
+
     private final Timers timers;
     private final Map<BlockHash, Held> held = new ConcurrentHashMap<>();
 
@@ -60,7 +63,9 @@ final class HeldStates {
         }
         Held known = held.get(state.block());
         if (known != null) {
-            known.peers.add(peer);
+            if (known.peers.size() < MAX_PEERS) {
+                known.peers.add(peer);
+            }
             known.requested = true;
         } else if (held.size() < MAX_HELD && state.hold()) {
             Held added = new Held(state);
@@ -68,11 +73,6 @@ final class HeldStates {
             held.put(state.block(), added);
             endPeriod(added);
         }
-    }
-
-    /** The peer's state stays until its period ends, because the peer may return. */
-    void disconnected(NodeKey peer) {
-        held.values().forEach(it -> it.peers.remove(peer));
     }
 
     private void endPeriod(Held it) {

@@ -34,7 +34,6 @@ public final class SnapshotServer {
     }
 
     public void disconnected(NodeKey key) {
-        held.disconnected(key);
         answers.disconnected(key);
     }
 

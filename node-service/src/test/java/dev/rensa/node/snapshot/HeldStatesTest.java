@@ -57,8 +57,10 @@ class HeldStatesTest {
     }
 
     @Test
-    void shouldKeepOnlyTheStateThatAPeerAskedForLast() {
-        List<CheckpointState> states = List.of(beginDownload(peer), beginDownload(peer));
+    void shouldKeepOnlyTheStateThatAPeerAskedForLastAlsoOnANewConnection() {
+        CheckpointState first = beginDownload(peer);
+        server.disconnected(peer.key());
+        List<CheckpointState> states = List.of(first, beginDownload(peer));
         passCheckpoints(3);
 
         assertThat(states).filteredOn(this::isServed).containsExactly(states.getLast());
