@@ -46,11 +46,12 @@ final class OverdueTransfers {
      */
     Set<TransferId> cancel(WriterState state, AccountQueue queue, AccountView view) {
         long now = state.journal().now();
-        List<Transfer> due = queue.underWay().stream()
+        List<Transfer> overdue = queue.underWay().stream()
                 .filter(transfer -> transfer.isOverdue(now)
                         && !transfer.isBeingCancelled()
                         && Objects.requireNonNull(transfer.nonce()) >= view.nextNonce())
                 .toList();
+        List<Transfer> due = overdue.subList(countMined(overdue), overdue.size());
         try {
             for (Transfer transfer : due.subList(0, Math.min(due.size(), MAX_PER_CHECK))) {
                 if (!wasMined(transfer)) {
@@ -65,6 +66,21 @@ final class OverdueTransfers {
         }
         state.journal().commit();
         return due.stream().skip(MAX_PER_CHECK).map(Transfer::id).collect(Collectors.toSet());
+    }
+
+    /** Nonces are mined in order, so lost payments come first. A restore can lose too many to read each history. */
+    private int countMined(List<Transfer> byNonce) {
+        int low = 0;
+        int high = byNonce.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (wasMined(byNonce.get(middle))) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** A payment that a restored chain has lost was reported as paid, so it must be paid again at any age. */

@@ -177,6 +177,29 @@ class OverdueTransfersTest {
         assertThat(chain.balance(SHOP)).isZero();
     }
 
+    @Test
+    @Tag("slow")
+    void shouldSubmitAllLostPaymentsAtOnce() {
+        chain.mine(2);
+        int lines = OverdueTransfers.MAX_PER_CHECK + 1;
+        bench.payAll(payer, Collections.nCopies(lines, order()), "payroll")
+                .toCompletableFuture()
+                .join();
+        bench.runUntil(() -> chain.nextNonce(payer.key()) == lines
+                && bench.engine().tracker().height() == chain.height());
+        bench.close();
+        long height = chain.height();
+        chain.goBackTo(2);
+        chain.mine((int) height);
+        clock.pass(HOUR.multipliedBy(2));
+        start();
+
+        bench.lookUntil(() -> chain.mempoolSize() == lines);
+
+        chain.mine();
+        assertThat(chain.balance(SHOP)).isEqualTo(5L * lines);
+    }
+
     private void start() {
         bench = new WalletBench(database, directory, chain, List.of(node), store -> store, clock);
     }
