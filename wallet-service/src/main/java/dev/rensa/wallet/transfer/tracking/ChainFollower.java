@@ -2,6 +2,7 @@ package dev.rensa.wallet.transfer.tracking;
 
 import dev.rensa.protocol.api.StatusView;
 import dev.rensa.protocol.block.Block;
+import dev.rensa.protocol.block.RulesVersion;
 import dev.rensa.protocol.crypto.BlockHash;
 import dev.rensa.wallet.node.Assets;
 import dev.rensa.wallet.node.CanonicalChain;
@@ -207,8 +208,7 @@ final class ChainFollower {
             return false;
         }
         if (height() > 0 && (sharesNothing || isOnlyShorter(fork, status))) {
-            boolean mayLag = isOnlyShorter(fork, status) && !forks.lacksPayment(fork, status.height());
-            if (!resetDetector.hasGoneBack(allNodesAnswer, mayLag, status.height())) {
+            if (!resetDetector.hasGoneBack(allNodesAnswer, mayLag(fork, status), status.height())) {
                 return !sharesNothing;
             }
             recorded.commit(fork, List.of(), List.of(), recorded.bestWork());
@@ -272,6 +272,15 @@ final class ChainFollower {
     private boolean isOnlyShorter(FollowedBlock fork, StatusView status) {
         Long next = followed.higherKey(fork.height());
         return next != null && next > status.height();
+    }
+
+    /** Whether nothing shows that the node's shorter chain has left the followed one. */
+    private boolean mayLag(FollowedBlock fork, StatusView status) {
+        StatusView.LedgerView ledger = status.ledger();
+        boolean hasReliableTimes = ledger != null && ledger.rules() >= RulesVersion.ASSETS;
+        return isOnlyShorter(fork, status)
+                && !(hasReliableTimes && resetDetector.endsInNewerBlock(status.tipTimestampMillis(), ledgerMillis()))
+                && !forks.lacksPayment(fork, status.height());
     }
 
     private boolean hasLessWork(StatusView status) {

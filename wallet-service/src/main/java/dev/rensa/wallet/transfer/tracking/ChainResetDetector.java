@@ -19,6 +19,9 @@ final class ChainResetDetector {
     /** Number of consecutive rounds, each at least one second, that must see only the new chain to confirm a reset. */
     private static final int ROUNDS = 30;
 
+    /** The clocks of validators agree within this time. */
+    private static final long CLOCK_MARGIN_MILLIS = 60_000;
+
     private static final Logger LOG = Logger.getLogger(ChainResetDetector.class);
 
     /** Consecutive rounds that saw a new chain. */
@@ -29,6 +32,9 @@ final class ChainResetDetector {
 
     /** The height of the shorter chain in the last round. */
     private long shorterHeight = Long.MAX_VALUE;
+
+    /** The ledger time at which the shorter chain was first seen. All followed blocks existed by then. */
+    private long shorterSinceMillis = Long.MAX_VALUE;
 
     /**
      * Checks for a reset. A reset requires a different first mined block, and no other chain for several rounds. One
@@ -63,6 +69,17 @@ final class ChainResetDetector {
         return shorterRounds >= ROUNDS;
     }
 
+    /**
+     * Checks whether a shorter chain with rules 2 ends in a block that was made after all followed ones. Its node
+     * is then not lagging, although the wallet may have kept no block of that height to compare.
+     */
+    boolean endsInNewerBlock(long tipMillis, long ledgerMillis) {
+        if (shorterSinceMillis == Long.MAX_VALUE) {
+            shorterSinceMillis = ledgerMillis;
+        }
+        return tipMillis - CLOCK_MARGIN_MILLIS > shorterSinceMillis;
+    }
+
     /** Whether the followed chain is too short for a reset to be distinguished from a reorganisation. */
     static boolean isYoung(long height) {
         return height < MIN_HEIGHT;
@@ -73,6 +90,7 @@ final class ChainResetDetector {
         rounds = 0;
         shorterRounds = 0;
         shorterHeight = Long.MAX_VALUE;
+        shorterSinceMillis = Long.MAX_VALUE;
     }
 
     /** Ends all open transfers without committing. Runs on the writer thread. */
