@@ -132,6 +132,17 @@ class RensaCliTest {
         assertThat(wallet.sent).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 1, has no assets", "false, 3, no node is usable"})
+    void shouldTellANetworkWithoutAssetsFromAnOutage(boolean ready, int status, String sentence) {
+        wallet.on("GET /status", "{'network':{'coinSymbol':'RNS'},'ready':" + ready + "}");
+
+        Run run = run("issue 5 POINT --to hanako");
+
+        assertThat(run.err()).contains(sentence);
+        assertThat(run.status()).isEqualTo(status);
+    }
+
     @Test
     void shouldListTheMeaningsOfAnAmbiguousName() {
         wallet.on("GET /contacts", "{'contacts':[{'name':'hanako','address':'rns1pother'}]}");

@@ -52,7 +52,7 @@ public final class BalanceCommand {
             @Mixin WalletSession session) {
         RensaWallet wallet = session.names().wallet(name);
         Asset only = symbol == null || session.isCoin(symbol) ? null : session.asset(symbol);
-        boolean withAssets = symbol == null ? session.status().hasAssets() : only != null;
+        boolean withAssets = symbol == null ? session.hasAssets() : only != null;
         if (day == null) {
             now(wallet, only, withAssets, session);
         } else {

@@ -47,9 +47,10 @@ public final class CheckoutCommands {
             return;
         }
         ServiceStatus status = session.rensa().status();
+        String withoutAssets = status.isReady() ? "no" : "unknown";
         TextTable table = new TextTable()
                 .row("network", status.networkName().orElse("unknown"))
-                .row("assets", status.hasAssets() ? "yes" : "no")
+                .row("assets", status.hasAssets() ? "yes" : withoutAssets)
                 .row("open payments", status.openPayments());
         for (JsonObject node : status.json().list("nodes", each -> each)) {
             table.row(

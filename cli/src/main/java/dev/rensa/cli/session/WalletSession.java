@@ -121,8 +121,16 @@ public final class WalletSession {
         return LocalDate.ofInstant(status().ledgerTime().orElseGet(Instant::now), zone);
     }
 
+    /** Whether the network has assets. Only a node knows, so this fails while none is usable. */
+    public boolean hasAssets() {
+        if (!status().hasAssets() && !status().isReady()) {
+            throw new WalletUnavailableException("no node is usable at the moment", "no-node", null);
+        }
+        return status().hasAssets();
+    }
+
     public void requireAssets() {
-        if (!status().hasAssets()) {
+        if (!hasAssets()) {
             throw new CommandFailure(
                     ExitStatus.REFUSED,
                     "no-assets",

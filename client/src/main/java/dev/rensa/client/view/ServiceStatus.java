@@ -32,7 +32,7 @@ public record ServiceStatus(JsonObject json) {
         return json.has("faucetAddress");
     }
 
-    /** Whether the network's rules include assets. */
+    /** Whether the network's rules include assets. It is false while the wallet has no node to ask. */
     public boolean hasAssets() {
         return json.findNumber("rules").orElse(1) >= 2;
     }
