@@ -44,9 +44,9 @@ public record Payment(JsonObject json) {
         return json.list("operations", OperationDetails::new);
     }
 
-    /** The fee. */
+    /** The fee of its transaction. A raise or a cancellation makes it higher than the requested one. */
     public Coins fee() {
-        return Coins.ofMon(json.number("fee"));
+        return Coins.ofMon(json.findNumber("offeredFee").orElseGet(() -> json.number("fee")));
     }
 
     /** The memo, which may be empty. */
