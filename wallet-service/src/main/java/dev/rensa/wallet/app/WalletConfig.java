@@ -4,6 +4,7 @@ import dev.rensa.wallet.webhook.Retries;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.nio.file.Path;
@@ -150,9 +151,10 @@ public interface WalletConfig {
 
         /**
          * Whether old payments are packed; false unpacks them, as a rollback needs. The database remembers it. It is
-         * true for a new database, and false for one that an older version has used.
+         * true for a new database, and false for one that an older version has used. It is text, because a boolean
+         * setting reads every unknown word as false.
          */
-        Optional<Boolean> enabled();
+        Optional<@Pattern(regexp = "(?i)true|false", message = "must be true or false") String> enabled();
 
         /** Time for which a payment is final before it is packed. At least three leases count. */
         @WithDefault("1h")

@@ -114,6 +114,7 @@ class WalletWiring {
         WalletDatabase.migrate(schema, fresh);
         config.packing()
                 .enabled()
+                .map(Boolean::parseBoolean)
                 .ifPresent(
                         enabled -> PackingSwitch.set(schema.getConfiguration().getDataSource(), enabled));
     }

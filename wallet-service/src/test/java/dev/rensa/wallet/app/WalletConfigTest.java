@@ -15,7 +15,8 @@ class WalletConfigTest {
     @CsvSource(delimiter = '|', textBlock = """
         confirmations              | 0      | is 0 and must be at least 1
         valid-blocks               | 0      | must be at least 1
-            lease                      | 1s     | must be at least 2 s
+        lease                      | 1s     | must be at least 2 s
+        packing.enabled            | ture   | must be true or false
         access.requests-per-second | 0.5    | is 0.5 and must be at least 1
         webhooks.timeout           | 61s    | 1 minute
         webhooks.retries           | 5s,-1s | must not be negative
